@@ -259,7 +259,11 @@ final class TableReports {
                 each,
                 Weight.BLOCKS,
                 "Some rows have no blind index, without which searches fail once they are"
-                    + " encrypted. Let the application fill it: "
+                    + " encrypted. "
+                    + (hasConverter(each)
+                        ? "If the converter encrypts null, set those rows to NULL, since null has no index. "
+                        : "")
+                    + "Let the application fill it: "
                     + plan.request(keysetThatFills(each), false)));
       }
     }

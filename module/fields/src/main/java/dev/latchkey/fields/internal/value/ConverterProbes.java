@@ -43,12 +43,7 @@ final class ConverterProbes {
     }
     Optional<T> before = attempt(stored, codec);
     List<T> results = new ArrayList<>();
-    for (int distance : DAMAGED) {
-      char[] text = stored.toCharArray();
-      int place = text.length - distance;
-      text[place] = text[place] == '0' ? '1' : '0'; // valid in Base64 and in hexadecimal
-      attempt(new String(text), codec).ifPresent(results::add);
-    }
+    damaged(stored).forEach(each -> attempt(each, codec).ifPresent(results::add));
     before.ifPresent(value -> recover(stored, value, codec));
     known =
         results.stream()
@@ -60,6 +55,18 @@ final class ConverterProbes {
             .toList();
     fallback = known;
     return known;
+  }
+
+  /** Returns copies of a text, each with one wrong character. */
+  static List<String> damaged(String stored) {
+    List<String> copies = new ArrayList<>();
+    for (int distance : DAMAGED) {
+      char[] text = stored.toCharArray();
+      int place = Math.max(0, text.length - distance);
+      text[place] = text[place] == '0' ? '1' : '0'; // valid in Base64 and in hexadecimal
+      copies.add(new String(text));
+    }
+    return copies;
   }
 
   /**

@@ -35,6 +35,7 @@ public final class ConverterTrial {
   private String reason = "";
   private long moved;
   private long unchanged;
+  private long ambiguous;
   private int passed;
   private int failed;
   private boolean hasGarbage;
@@ -60,14 +61,16 @@ public final class ConverterTrial {
 
   /** Whether any row has shown a text that the converter may have written. */
   public boolean hasOldRows() {
-    return passed + failed + unchanged > 0;
+    return passed + failed + unchanged + ambiguous > 0;
   }
 
   /**
    * A later streak shows that the key reads some rows, but not that it is the key to write with.
+   * For writing, each null that may hide a failure also counts against the key.
    */
   private boolean isProven(boolean decrypts) {
-    return (passed > 0 && passed >= failed) || (!decrypts && streak.size() >= STREAK);
+    return (passed > 0 && passed >= failed + (decrypts ? ambiguous : 0))
+        || (!decrypts && streak.size() >= STREAK);
   }
 
   /** Tries a row. A blank text proves nothing, since converters pass it on without their key. */
@@ -86,9 +89,12 @@ public final class ConverterTrial {
   private void seekStreak(String stored) {
     if (streak.size() < STREAK && (!streak.isEmpty() || ++later % STREAK == 0)) {
       Reading reading = Reading.of(stored, converter, cipher.codec());
+      if (reading == Reading.NEUTRAL || reading == Reading.NULL_OR_FAILED) {
+        return;
+      }
       if (reading.isBad()) {
         streak.clear();
-      } else if (reading != Reading.FOREIGN) {
+      } else {
         streak.add(stored.hashCode());
       }
     }
@@ -110,7 +116,11 @@ public final class ConverterTrial {
       if ((isPlaintext || isUnchanged) && converter.acceptsUnchanged() && !hasEncrypted) {
         requireEncryption(stored);
       }
-      if (isPlaintext) {
+      if (ex.sign == FormerCipher.Sign.NULL_OR_FAILURE) {
+        ambiguous++;
+        return;
+      }
+      if (isPlaintext || ex.sign == FormerCipher.Sign.NULL) {
         return;
       }
       // bytes show no garbage, so only the unchanged rows reveal a wrong key
@@ -162,8 +172,11 @@ public final class ConverterTrial {
     }
     if (!isProven && decrypts && moved > 0) {
       throw new LatchkeyException(
-          "Nothing was written to the %s: no row shows whether %s has the old key in this process. Save one value through an instance in the mode write"
-              .formatted(rows, converter),
+          "Nothing was written to the %s: no row shows whether %s has the old key in this process. Save one value through an instance in the mode write%s"
+              .formatted(
+                  rows,
+                  converter,
+                  ambiguous > 0 ? ", and set the rows that hold its text for null to NULL" : ""),
           "Then repeat the run.");
     }
   }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /**
  * Finds the rows that a run must leave: those that fail, and those that only seem to decrypt. Among
@@ -55,8 +56,8 @@ public final class DoubtfulRows {
   /** Adds the next row, whose text is neither blank nor a ciphertext of Latchkey. */
   public void add(long name, String stored) {
     Reading reading = Reading.of(stored, converter, codec);
-    if (reading != Reading.FOREIGN) {
-      readable = reading == Reading.FAILED ? readable : stored;
+    if (reading != Reading.NEUTRAL) {
+      readable = reading.hasFailed() ? readable : stored;
       window.add(new Row(name, reading));
       if (window.size() - place > REACH) {
         judgeNext();
@@ -74,7 +75,7 @@ public final class DoubtfulRows {
 
   private void judgeNext() {
     Row row = window.get(place);
-    if (row.reading == Reading.FAILED || isDoubtful(row.reading)) {
+    if (row.reading.hasFailed() || isDoubtful(row.reading)) {
       found.add(row.name);
     }
     if (place < REACH) {
@@ -85,12 +86,16 @@ public final class DoubtfulRows {
   }
 
   private boolean isDoubtful(Reading own) {
-    int bad = count(-REACH, REACH, Reading::isBad);
+    boolean nullsCount =
+        count(-REACH, REACH, it -> it == Reading.NULL_OR_FAILED) > 0 && mayBeGarbage(own);
+    Predicate<Reading> isEvidence = it -> nullsCount || it != Reading.NULL_OR_FAILED;
+    Predicate<Reading> isBad = isEvidence.and(Reading::isBad);
+    int bad = count(-REACH, REACH, isBad);
     if (bad == 0) {
       return false;
     }
-    int failed = count(-REACH, REACH, it -> it == Reading.FAILED);
-    if (2 * failed > window.size()) {
+    int failed = count(-REACH, REACH, isEvidence.and(Reading::hasFailed));
+    if (2 * failed > count(-REACH, REACH, isEvidence)) {
       return true;
     }
     // valid padding is rare, so odd values that outnumber the failures are real
@@ -101,21 +106,31 @@ public final class DoubtfulRows {
       return false;
     }
     if (decryptsAnything()) {
-      int margin = margin();
-      return count(-margin, margin, Reading::isBad) > 0
-          || (count(-REACH, 0, Reading::isBad) > 0 && count(0, REACH, Reading::isBad) > 0);
+      int margin = margin(isBad);
+      return count(-margin, margin, isBad) > 0
+          || (count(-REACH, 0, isBad) > 0 && count(0, REACH, isBad) > 0);
     }
     // only text shows garbage, so another value may be the first or last row of another key
     return !codec.type().hasRawClass(String.class)
-        && (count(-SEVERAL - 1, 0, Reading::isBad) >= SEVERAL
-            || count(0, SEVERAL + 1, Reading::isBad) >= SEVERAL);
+        && (count(-SEVERAL - 1, 0, isBad) >= SEVERAL || count(0, SEVERAL + 1, isBad) >= SEVERAL);
+  }
+
+  /**
+   * Whether a wrong key could have produced a value. Only then do the nulls around the value count
+   * as failures. A type such as a number or a boolean shows no garbage.
+   */
+  private boolean mayBeGarbage(Reading own) {
+    Class<?> type = codec.type().getRawClass();
+    return own.isOdd()
+        || (type != String.class && ClassUtils.isSimpleValueType(type))
+        || (own != Reading.CONVINCING && decryptsAnything());
   }
 
   /** How many rows can look right in succession, where rows fail as often as the neighbors do. */
-  private int margin() {
+  private int margin(Predicate<Reading> isBad) {
     IntSummaryStatistics bad =
         IntStream.range(0, window.size())
-            .filter(i -> window.get(i).reading.isBad())
+            .filter(i -> isBad.test(window.get(i).reading))
             .summaryStatistics();
     return GAPS + GAPS * (bad.getMax() - bad.getMin()) / (int) bad.getCount();
   }

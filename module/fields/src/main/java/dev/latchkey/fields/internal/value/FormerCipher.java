@@ -42,6 +42,7 @@ public final class FormerCipher {
   private final @Nullable FormerCipher background;
 
   private final ConverterProbes probes;
+  private final NullTexts nulls = new NullTexts(this);
   private volatile boolean acceptsUnchanged;
 
   /** What a result that cannot be used says about its row. */
@@ -52,6 +53,10 @@ public final class FormerCipher {
     UNCHANGED,
     /** The text decrypted to bytes that are not text. */
     GARBAGE,
+    /** The text decrypted to null, which the converter encrypts like a value. */
+    NULL,
+    /** The text resembles an encrypted null, but the converter also returns null when it fails. */
+    NULL_OR_FAILURE,
     OTHER
   }
 
@@ -123,12 +128,22 @@ public final class FormerCipher {
     return acceptsUnchanged;
   }
 
+  /** Whether a text represents null. For any other text, a result of null may hide a failure. */
+  boolean standsForNull(String stored) {
+    return stored.isBlank() ? returnsNull(stored) : nulls.isOwn(stored);
+  }
+
   /**
-   * Whether a text represents null. Only NULL and blank text can: for others, null hides a failure.
+   * Whether NULL or a blank text represents null. Latchkey writes null in no other form, which
+   * instances of Milestone 11 could not read.
    */
   public boolean readsAsNull(@Nullable String stored) {
+    return (stored == null || stored.isBlank()) && returnsNull(stored);
+  }
+
+  boolean returnsNull(@Nullable String stored) {
     try {
-      return (stored == null || stored.isBlank()) && call(it -> it.decrypt().apply(stored)) == null;
+      return call(it -> it.decrypt().apply(stored)) == null;
     } catch (Failure ex) {
       return false;
     }
@@ -143,22 +158,27 @@ public final class FormerCipher {
     }
   }
 
-  /** Returns the text that the converter stores for null, if Latchkey can read that text again. */
+  /** Returns the text that the converter stores for null, if Latchkey may write that text. */
   public @Nullable String textOfNull() {
+    String text = encryptNull();
+    return text != null && (readsAsNull(text) || readsAsValue(text)) ? text : null;
+  }
+
+  @Nullable String encryptNull() {
     try {
-      return call(it -> it.encrypt().apply(null)) instanceof String text
-              && (readsAsNull(text) || readsAsValue(text))
-          ? text
-          : null;
+      return call(it -> it.encrypt().apply(null)) instanceof String text ? text : null;
     } catch (Failure ex) {
       return null;
     }
   }
 
   /** Reads a text as the application did before. */
-  @SuppressWarnings("unchecked") // checked against the codec's type
   <T> T read(String stored, FieldCodec<T> codec) {
-    Object value = required(call(it -> it.decrypt().apply(stored)));
+    return typed(required(call(it -> it.decrypt().apply(stored))), codec);
+  }
+
+  @SuppressWarnings("unchecked") // checked against the codec's type
+  private <T> T typed(Object value, FieldCodec<T> codec) {
     if (!ClassUtils.isAssignableValue(codec.type().getRawClass(), value)) {
       throw failure("returned a " + value.getClass().getSimpleName());
     }
@@ -178,7 +198,17 @@ public final class FormerCipher {
 
   /** Reads a text once, and fails for the signs that one result can show. */
   <T> T readPlausible(String stored, FieldCodec<T> codec, boolean takesPlaintext) {
-    T value = read(stored, codec);
+    Object result = call(it -> it.decrypt().apply(stored));
+    if (result == null) {
+      Sign sign = nulls.signOf(stored);
+      throw sign == Sign.OTHER
+          ? failure("returned null")
+          : new Failure(
+              name
+                  + " returned null, but its text for null varies, so that may hide a failure. If the row has no value, set the column to NULL",
+              sign);
+    }
+    T value = typed(result, codec);
     if (isEcho(value, stored)) {
       boolean isPlaintext = probes.isForeign(stored, codec);
       if (!isPlaintext || !isUnchanged(value, stored)) {

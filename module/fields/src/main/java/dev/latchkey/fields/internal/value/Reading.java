@@ -9,8 +9,11 @@ import java.util.function.IntPredicate;
 /** What a converter's result for one text says about the key of that text. */
 enum Reading {
 
-  /** Nothing, since the converter has not written the text. */
-  FOREIGN,
+  /** Nothing, since the converter has not written the text, or has written it for null. */
+  NEUTRAL,
+
+  /** The text is an encrypted null, or the converter has hidden a failure. */
+  NULL_OR_FAILED,
 
   /** The result cannot be used. */
   FAILED,
@@ -44,9 +47,12 @@ enum Reading {
       }
       return value instanceof String text ? ofText(text) : PLAUSIBLE;
     } catch (FormerCipher.Failure ex) {
-      return ex.sign != FormerCipher.Sign.GARBAGE && converter.probes().isForeign(stored, codec)
-          ? FOREIGN
-          : FAILED;
+      return switch (ex.sign) {
+        case NULL -> NEUTRAL;
+        case NULL_OR_FAILURE -> NULL_OR_FAILED;
+        case GARBAGE -> FAILED;
+        default -> converter.probes().isForeign(stored, codec) ? NEUTRAL : FAILED;
+      };
     } catch (UnfaithfulValueException ex) {
       return FAILED;
     }
@@ -64,8 +70,12 @@ enum Reading {
         : PLAUSIBLE;
   }
 
+  boolean hasFailed() {
+    return this == FAILED || this == NULL_OR_FAILED;
+  }
+
   boolean isBad() {
-    return this == FAILED || this == GARBLED;
+    return hasFailed() || this == GARBLED;
   }
 
   boolean isOdd() {

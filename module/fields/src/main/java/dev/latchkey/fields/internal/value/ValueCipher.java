@@ -183,9 +183,12 @@ public record ValueCipher<T>(
     }
   }
 
-  /** Whether a stored text is the blank text that the former converter reads as null. */
+  /** Whether a stored text is one by which the former converter represents null. */
   public boolean standsForNull(String stored) {
-    return former != null && acceptsPlaintext() && former.readsAsNull(stored);
+    return former != null
+        && acceptsPlaintext()
+        && isPlaintext(stored.getBytes(UTF_8), StoredForm.TEXT)
+        && former.standsForNull(stored);
   }
 
   /** The same for the bytes of a text. */

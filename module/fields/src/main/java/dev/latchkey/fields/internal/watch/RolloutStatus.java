@@ -56,7 +56,7 @@ final class RolloutStatus {
       if (converter != null) {
         return new Next(
             Text.of(
-                "When the last instance without Latchkey has stopped, fill the index. Blank text that %s reads as null gets no index. Once a run has no failed rows, run the statements that `latchkey encrypt-column` prints. Then %s",
+                "When the last instance without Latchkey has stopped, fill the index. Text that %s reads as null gets no index. Once a run has no failed rows, run the statements that `latchkey encrypt-column` prints. Then %s",
                 converter.name(), accept),
             Request.reencrypt());
       }

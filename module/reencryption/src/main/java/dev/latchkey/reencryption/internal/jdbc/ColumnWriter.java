@@ -97,7 +97,7 @@ public final class ColumnWriter<I> {
     }
     return takesNull
         ? null
-        : "its blank text represents null, but the column has a NOT NULL constraint. Drop that constraint, or give the row a value";
+        : "its text represents null, but the column has a NOT NULL constraint. Drop that constraint, or give the row a value";
   }
 
   /**
