@@ -120,6 +120,8 @@ public class RotationEndpointWebExtension {
    * commands if an operator must complete the action; 400 for an unknown action; 404 for an unknown
    * name; 409 if the action is not allowed, not yet, or makes the document too large for the store;
    * 503 if the store is unavailable; 502 if the store refuses the request.
+   *
+   * <p>Requests reach only this variant, so a subclass overrides this one.
    */
   @WriteOperation
   public WebEndpointResponse<?> perform(

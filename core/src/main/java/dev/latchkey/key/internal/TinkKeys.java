@@ -34,6 +34,10 @@ import java.util.stream.Stream;
 @AccessesKeyMaterial
 public final class TinkKeys {
 
+  /** Advice for keys that the JDK lacks. For post-quantum keys, Conscrypt's jar is not enough. */
+  public static final String REGISTER_PROVIDER =
+      "Add org.conscrypt:conscrypt-openjdk-uber, and call Security.addProvider(Conscrypt.newProvider()) before the application starts.";
+
   private static final Pattern AES_GCM = Pattern.compile("AES\\d+_GCM(_RAW)?");
 
   private TinkKeys() {}
@@ -91,8 +95,8 @@ public final class TinkKeys {
       throw new LatchkeyException(
           "Keys of template '%s' cannot be used in this Java runtime".formatted(template.name()),
           template.needsProvider()
-              ? "Add a security provider that supports it, such as"
-                  + " org.conscrypt:conscrypt-openjdk-uber, or use another template."
+              ? "Use another template, or register a security provider that supports it. "
+                  + REGISTER_PROVIDER
               : "Use Tink 1.24 or later, and in FIPS mode a template that FIPS 140-2 allows.",
           ex);
     }

@@ -64,7 +64,7 @@ class TinkKeysTests {
         .isThrownBy(() -> TinkKeys.parameters(template))
         .withMessage(
             "Keys of template '" + template.name() + "' cannot be used in this Java runtime")
-        .satisfies(ex -> assertThat(ex.action()).contains("conscrypt"));
+        .satisfies(ex -> assertThat(ex.action()).contains("conscrypt", "Security.addProvider"));
   }
 
   static Stream<KeysetTemplate> templatesThatNeedAProvider() {

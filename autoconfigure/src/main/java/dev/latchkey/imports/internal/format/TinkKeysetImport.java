@@ -118,7 +118,8 @@ final class TinkKeysetImport {
           "The Tink keyset %s holds keys that cannot be used here: %s"
               .formatted(source, types(alive)),
           "Import only keys of types that Tink 1.24 supports in this Java runtime; some need a"
-              + " security provider such as org.conscrypt:conscrypt-openjdk-uber.");
+              + " registered security provider. "
+              + TinkKeys.REGISTER_PROVIDER);
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }
