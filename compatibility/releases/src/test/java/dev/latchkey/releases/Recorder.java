@@ -12,6 +12,7 @@ import dev.latchkey.releases.keysets.ShiftedVault;
 import dev.latchkey.releases.members.DatabaseNameRecording;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.MemberRecording;
+import dev.latchkey.releases.payees.PauseRecording;
 import dev.latchkey.releases.payees.PayeeRecording;
 import dev.latchkey.releases.stores.AwsStore;
 import dev.latchkey.releases.stores.Store;
@@ -46,7 +47,7 @@ class Recorder {
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
           + "unfinished-tables,development-ca,members,next-columns,"
           + "tokens-embedded,tokens-vault,tokens-aws,fills,database-names,no-next-key,"
-          + "jdbc-master-key,table-keys,pins,contacts,payees";
+          + "jdbc-master-key,table-keys,pins,contacts,payees,paused";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -93,6 +94,7 @@ class Recorder {
             run(TokenKeysRecording.class, "all", recording, store, Map.of());
         case "contacts" -> run(ContactRecording.class, "all", recording, store, Map.of());
         case "payees" -> run(PayeeRecording.class, "all", recording, store, Map.of());
+        case "paused" -> run(PauseRecording.class, "all", recording, store, Map.of());
         case "fills" -> run(FillRecording.class, "all", recording, store, Map.of());
         case "database-names" ->
             run(DatabaseNameRecording.class, "all", recording, store, Map.of());

@@ -3,13 +3,17 @@ package dev.latchkey.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.releases.members.MemberApplication;
+import dev.latchkey.releases.payees.PauseRecording;
 import dev.latchkey.releases.payees.PayeeApplication;
 import dev.latchkey.releases.stores.Store;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Opens a column with a converter's text beside ciphertexts, and the job that refused a key. */
+/** Opens a column with a converter's text beside ciphertexts, and its refused or paused run. */
 class StoredPayeesTests {
 
   private final List<String> ibans =
@@ -56,6 +60,41 @@ class StoredPayeesTests {
         assertThat(oldRows(database)).isZero();
         assertThat(read(application)).isEqualTo(ibans);
       }
+    }
+  }
+
+  static List<Recording> pauses() throws IOException {
+    return Recording.of("paused");
+  }
+
+  @ParameterizedTest
+  @MethodSource("pauses")
+  void keepsThePauseTheRateAndTheTextForNull(Recording recording, @TempDir Path work)
+      throws Exception {
+    List<String> values = new ArrayList<>(ibans);
+    values.add(null);
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            PayeeApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+      RotationEndpoint endpoint = application.getBean(RotationEndpoint.class);
+      JdbcTemplate database = application.getBean(JdbcTemplate.class);
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(endpoint.rotation().attention())
+                      .anyMatch(it -> it.contains("paused by anonymous")));
+      assertThat(database.queryForList("select iban from payee", String.class)).contains("");
+      assertThat(read(application)).isEqualTo(values);
+
+      endpoint.perform("payees", "reencrypt", null, null);
+
+      await()
+          .until(
+              () -> MemberApplication.job(application, "payees").path("complete").asBoolean(false));
+      assertThat(application.getBean(RotationOperations.class).notes("payees").rate())
+          .isEqualTo(PauseRecording.RATE);
+      assertThat(oldRows(database)).isZero();
+      assertThat(read(application)).isEqualTo(values);
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Encrypts with a key of the application's own. */
+/** Encrypts with a key of the application's own, and stores null as an empty text. */
 class IbanConverter implements AttributeConverter<String, String> {
 
   private final Aead aead;
@@ -20,10 +20,10 @@ class IbanConverter implements AttributeConverter<String, String> {
   }
 
   @Override
-  public @Nullable String convertToDatabaseColumn(@Nullable String value) {
+  public String convertToDatabaseColumn(@Nullable String value) {
     try {
       return value == null
-          ? null
+          ? ""
           : Base64.getEncoder().encodeToString(aead.encrypt(value.getBytes(UTF_8), new byte[0]));
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException(ex);
@@ -33,7 +33,7 @@ class IbanConverter implements AttributeConverter<String, String> {
   @Override
   public @Nullable String convertToEntityAttribute(@Nullable String stored) {
     try {
-      return stored == null
+      return stored == null || stored.isEmpty()
           ? null
           : new String(aead.decrypt(Base64.getDecoder().decode(stored), new byte[0]), UTF_8);
     } catch (GeneralSecurityException ex) {

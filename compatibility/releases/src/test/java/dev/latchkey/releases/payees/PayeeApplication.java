@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
         "org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration")
 public class PayeeApplication {
 
-  /** The number of payees. */
+  /** The number of payees with an IBAN. Any further payee has null. */
   public static final int PAYEES = 30;
 
   /** How many of the first payees have the converter's text. */

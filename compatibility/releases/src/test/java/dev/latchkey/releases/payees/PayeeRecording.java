@@ -39,7 +39,7 @@ public final class PayeeRecording {
     }
   }
 
-  private static void save(LongStream ids, Map<String, Object> properties, String[] arguments) {
+  static void save(LongStream ids, Map<String, Object> properties, String[] arguments) {
     try (ConfigurableApplicationContext application =
         PayeeApplication.start(properties, arguments)) {
       application

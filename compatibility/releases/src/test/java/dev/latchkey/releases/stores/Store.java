@@ -28,6 +28,7 @@ public interface Store extends AutoCloseable {
           "members",
           "fills",
           "payees",
+          "paused",
           "table-keys",
           "next-columns" ->
           new DatabaseStore(work);
