@@ -104,6 +104,13 @@ public record Text(List<Object> parts) {
     return NumberFormat.getIntegerInstance(Locale.US).format(count);
   }
 
+  /** Names keys by their IDs, as {@code key 1} or {@code keys 1, 2}. */
+  public static String keys(List<? extends @Nullable Object> ids) {
+    return ids.stream()
+        .map(String::valueOf)
+        .collect(Collectors.joining(", ", ids.size() == 1 ? "key " : "keys ", ""));
+  }
+
   public Text plus(@Nullable Object value) {
     return new Text(Stream.concat(parts.stream(), valueOf(value).parts.stream()).toList());
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
  */
 public final class DestructionReceipts {
 
-  private static final int KEPT = 100;
+  /** How many receipts a keyset keeps. */
+  public static final int KEPT = 100;
 
   private final SharedDocument<Content> receipts;
 

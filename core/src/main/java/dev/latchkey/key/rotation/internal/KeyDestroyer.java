@@ -11,9 +11,11 @@ import dev.latchkey.key.KeyDestruction.Fence;
 import dev.latchkey.key.KeyDestruction.Receipt;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
@@ -23,7 +25,9 @@ import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * Destroys keys of one keyset in steps that the document and the store record: a fence between the
  * generations with the key and those without it, the document without the key, the erasure of
  * everything before the fence, the receipt. If an instance crashes midway, another resumes.
+ *
+ * <p>The keys that one write removes share its fence. A key never joins an existing fence, because
+ * the generations after that fence still hold the key.
  */
 final class KeyDestroyer {
 
@@ -44,6 +51,7 @@ final class KeyDestroyer {
   private static final String NOT_ATTEMPTED = "it has no receipt yet";
 
   private final FollowedKeyset keyset;
+  private final Receipts receipts;
   private final KeysetWriter writer;
   private final KeysetErasure erasure;
   private final RemoteKeys remoteKeys;
@@ -51,17 +59,20 @@ final class KeyDestroyer {
   private final Clock clock;
   private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
   private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
+  private List<Long> unfencedAtLastCheck = List.of();
 
   KeyDestroyer(
       FollowedKeyset keyset,
       KeysetWriter writer,
       KeysetErasure erasure,
+      Receipts receipts,
       RemoteKeys remoteKeys,
       RotationEvents events,
       Clock clock) {
     this.keyset = keyset;
     this.writer = writer;
     this.erasure = erasure;
+    this.receipts = receipts;
     this.remoteKeys = remoteKeys;
     this.events = events;
     this.clock = clock;
@@ -89,57 +100,39 @@ final class KeyDestroyer {
   }
 
   /**
-   * Proceeds as far as possible with the destruction of a key that may be destroyed.
+   * Proceeds as far as possible with the destruction of keys whose waiting time is over.
    *
+   * @param earlier keys of earlier requests, which only share the fence
    * @param by who requested it
    * @param onTrust whether to assume done what the application may not verify
-   * @throws dev.latchkey.key.rotation.RotationRefusedException if data is still encrypted with the
-   *     key
+   * @return the refusal or failure of each key that has one. Waiting for an operator is neither
    * @throws WriteConflictException if another instance wrote at the same time
-   * @throws dev.latchkey.StoreUnavailableException if the store does not answer
    */
-  void destroy(long key, String by, boolean onTrust, Inquiry data) {
-    destroy(key, by, onTrust, mayErase(key, data));
-  }
-
-  private void destroy(long key, String by, boolean onTrust, Verdict verdict) {
-    keyset.requireNotFrozen(); // the destruction of another key may have found a fork
-    try {
-      erase(key, by, onTrust, verdict);
-      open.remove(key);
-    } catch (OperatorNeededException ex) {
-      waitFor(key, ex, ex.commands());
-      if (key(key).destruction() == null) {
-        writer.write(editor -> editor.askForDestruction(key, by));
-      }
-    } catch (WriteConflictException ex) {
-      throw ex;
-    } catch (LatchkeyException ex) {
-      if (keyset.frozen() == null) { // that is a problem of the keyset, which a restore ends
-        waitFor(key, ex, List.of());
-      }
-      throw ex;
+  Map<Long, LatchkeyException> destroy(
+      List<Long> keys, List<Long> earlier, String by, boolean onTrust, Inquiry data) {
+    open.keySet().removeIf(keyset.metadata()::isErased);
+    Map<Long, Verdict> verdicts = verdicts(keys, data);
+    if (verdicts.values().stream().anyMatch(Verdict::isYes)) {
+      verdicts.putAll(verdicts(earlier, data));
     }
-  }
-
-  private void waitFor(long key, LatchkeyException ex, List<String> commands) {
-    OpenDestruction waiting =
-        new OpenDestruction(String.valueOf(ex.getMessage()), ex.action(), commands);
-    if (!waiting.equals(open.put(key, waiting))) {
-      events.destructionWaits(key, waiting);
-    }
+    Map<Long, LatchkeyException> failures = new HashMap<>(drop(verdicts, by));
+    earlier.stream().filter(this::isFenced).forEach(key -> open.put(key, notAttempted(key)));
+    failures.putAll(complete(keys, onTrust));
+    failures.keySet().retainAll(keys);
+    failures.values().removeIf(OperatorNeededException.class::isInstance);
+    return failures;
   }
 
   /**
    * Lists the open destructions without resuming them. Only an attempt shows what they wait for.
    */
   void look() {
-    List<Long> begun = begun().stream().map(KeyMetadata::id).toList();
-    open.keySet().retainAll(begun);
-    for (long key : begun) {
-      open.putIfAbsent(
-          key, new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()));
-    }
+    open.keySet().retainAll(begun());
+    begun().forEach(key -> open.putIfAbsent(key, notAttempted(key)));
+  }
+
+  private static OpenDestruction notAttempted(long key) {
+    return new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of());
   }
 
   private static Remedy toContinue(long key) {
@@ -148,69 +141,196 @@ final class KeyDestroyer {
   }
 
   /** What completes an open destruction. */
-  static Remedy remedy(long key, OpenDestruction open) {
-    if (!open.commands().isEmpty()) {
-      return Remedy.act(Text.NONE)
-          .run(open.commands())
-          .risking("What these commands erase cannot be recovered.");
+  static Remedy remedy(long key, OpenDestruction open, KeysetMetadata keys) {
+    if (open.commands().isEmpty()) {
+      return open.reason().equals(NOT_ATTEMPTED)
+          ? toContinue(key)
+          : Remedy.act(Text.valueOf(open.fix()));
     }
-    return open.reason().equals(NOT_ATTEMPTED)
-        ? toContinue(key)
-        : Remedy.act(Text.valueOf(open.fix()));
+    return keys.find(key).filter(it -> !it.erased() && fence(it) == null).isPresent()
+        ? Remedy.act(
+                Text.of(
+                    "Rotate the key-encryption key, which erases nothing. The destruction then continues."))
+            .run(open.commands())
+        : Remedy.act(Text.NONE)
+            .run(open.commands())
+            .risking("What these commands erase cannot be recovered.");
   }
 
   /** Resumes open destructions if it is time to check. One that fails does not stop the others. */
   void resume(Inquiry data) {
     Instant now = clock.instant();
-    List<Long> begun = begun().stream().map(KeyMetadata::id).toList();
+    List<Long> begun = begun();
+    List<Long> unfenced = unfenced();
     open.keySet().retainAll(begun);
     lastChecked.keySet().retainAll(begun);
-    for (KeyMetadata key : due(now)) {
-      Verdict verdict = mayErase(key.id(), data);
-      if (verdict.isPostponed()) {
-        continue;
+    if (unfenced.equals(unfencedAtLastCheck) // otherwise, other commands may be due
+        && begun.stream()
+            .allMatch(key -> Durations.isWithin(INTERVAL, lastChecked.get(key), now))) {
+      return;
+    }
+    Map<Long, Verdict> verdicts = verdicts(unfenced, data);
+    if (verdicts.values().removeIf(Verdict::isPostponed)
+        && verdicts.values().stream().noneMatch(Verdict::isYes)) {
+      return; // writing a receipt now would use up the version that the next fence needs
+    }
+    begun.stream()
+        .filter(key -> isFenced(key) || verdicts.containsKey(key))
+        .forEach(key -> lastChecked.put(key, now));
+    try {
+      drop(verdicts, ""); // each key has its requester, and open() shows the failures
+      complete(begun, false);
+    } catch (WriteConflictException ex) {
+      lastChecked.clear();
+      events.overtaken();
+    }
+    unfencedAtLastCheck = unfenced();
+  }
+
+  /**
+   * Offers a new version of the key-encryption key. If keys wait for a fence, the next refresh
+   * resumes their destruction.
+   *
+   * @return whether such keys exist, so that any other write would use up the version
+   */
+  boolean offerNewVersion() {
+    unfenced().forEach(lastChecked::remove);
+    return !unfenced().isEmpty();
+  }
+
+  /** The keys whose destruction is requested, and has no fence yet. */
+  List<Long> unfenced() {
+    return keyset.metadata().keys().stream()
+        .filter(key -> key.destructionIsOpen() && fence(key) == null)
+        .map(KeyMetadata::id)
+        .toList();
+  }
+
+  private List<Long> begun() {
+    return keyset.metadata().keys().stream()
+        .filter(KeyMetadata::destructionIsOpen)
+        .map(KeyMetadata::id)
+        .toList();
+  }
+
+  /**
+   * Removes all unreferenced keys in one write, behind a new fence. If the fence needs an operator,
+   * that write stores their requests instead.
+   */
+  private Map<Long, LatchkeyException> drop(Map<Long, Verdict> verdicts, String by) {
+    Map<Long, LatchkeyException> failures = new HashMap<>();
+    List<Long> keys = new ArrayList<>(verdicts.keySet());
+    keys.removeIf(this::isFenced);
+    verdicts.forEach(
+        (key, verdict) -> attempt(List.of(key), failures, () -> requireUnreferenced(key, verdict)));
+    keys.removeAll(failures.keySet());
+
+    Map<Long, String> retained = new HashMap<>();
+    keys.stream().filter(key -> !erasesDocuments(key)).forEach(key -> retained.put(key, ""));
+    List<Long> inDocuments = keys.stream().filter(this::erasesDocuments).toList();
+    attempt(
+        inDocuments,
+        failures,
+        () -> {
+          String shared = erasure.fence(keyset.id());
+          inDocuments.forEach(key -> retained.put(key, shared));
+        });
+    List<Long> asked =
+        inDocuments.stream()
+            .filter(key -> failures.get(key) instanceof OperatorNeededException)
+            .filter(key -> key(key).destruction() == null)
+            .toList();
+    attempt(
+        Stream.concat(retained.keySet().stream(), asked.stream()).toList(),
+        failures,
+        () ->
+            writer.write(
+                editor -> {
+                  retained.forEach((key, text) -> editor.destroy(key, by, text));
+                  asked.forEach(key -> editor.askForDestruction(key, by));
+                }));
+    return failures;
+  }
+
+  /** Erases what precedes the fences of keys, once for each fence, and writes the receipts. */
+  private Map<Long, LatchkeyException> complete(List<Long> keys, boolean onTrust) {
+    Map<Long, LatchkeyException> failures = new HashMap<>();
+    Map<Fence, PartialErasure> documents = new HashMap<>();
+    Map<Long, Receipt> verified = new LinkedHashMap<>();
+    for (long key : keys.stream().filter(this::isFenced).toList()) {
+      attempt(List.of(key), failures, () -> verified.put(key, erase(key, documents, onTrust)));
+      // the write would reveal a fork before the next key is destroyed in its KMS
+      if (remoteKeys.contains(key) || verified.size() == DestructionReceipts.KEPT) {
+        writeReceipts(verified, failures);
+        verified.clear();
       }
-      lastChecked.put(key.id(), now);
-      try {
-        destroy(key.id(), Objects.requireNonNull(key.destruction()).by(), false, verdict);
-      } catch (WriteConflictException ex) {
-        events.overtaken();
-        return;
-      } catch (LatchkeyException ex) {
-        // shown by open()
+    }
+    writeReceipts(verified, failures);
+    return failures;
+  }
+
+  private void writeReceipts(Map<Long, Receipt> verified, Map<Long, LatchkeyException> failures) {
+    attempt(
+        List.copyOf(verified.keySet()),
+        failures,
+        () -> {
+          writer.write(editor -> verified.forEach(editor::verified));
+          open.keySet().removeAll(verified.keySet());
+          receipts.follow(keyset.metadata()); // reports them before newer ones displace them
+        });
+  }
+
+  private Receipt erase(long key, Map<Fence, PartialErasure> documents, boolean onTrust) {
+    PartialErasure parts =
+        remoteKeys.contains(key)
+            ? PartialErasure.of(() -> remoteKeys.destroy(key, onTrust))
+            : PartialErasure.NOTHING;
+    if (erasesDocuments(key)) {
+      parts =
+          parts.and(
+              documents.computeIfAbsent(
+                  Objects.requireNonNull(fence(key(key))),
+                  fence -> PartialErasure.of(() -> eraseDocuments(fence, onTrust))));
+    }
+    Erased erased = parts.requireComplete();
+    return new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());
+  }
+
+  /** Takes a step that some keys share. Its failure concerns only those keys. */
+  private void attempt(List<Long> keys, Map<Long, LatchkeyException> failures, Runnable step) {
+    if (keys.isEmpty()) {
+      return;
+    }
+    try {
+      keyset.requireNotFrozen(); // an earlier step may have found a fork
+      step.run();
+    } catch (WriteConflictException ex) {
+      throw ex;
+    } catch (LatchkeyException ex) {
+      keys.forEach(key -> failures.put(key, ex));
+      if (keyset.frozen() == null) { // that is a problem of the keyset, which a restore ends
+        keys.forEach(key -> waitFor(key, ex));
       }
     }
   }
 
-  private List<KeyMetadata> due(Instant now) {
-    return begun().stream()
-        .filter(key -> !Durations.isWithin(INTERVAL, lastChecked.get(key.id()), now))
-        .toList();
-  }
-
-  private List<KeyMetadata> begun() {
-    return keyset.metadata().keys().stream().filter(KeyMetadata::destructionIsOpen).toList();
+  private void waitFor(long key, LatchkeyException ex) {
+    OpenDestruction waiting =
+        new OpenDestruction(
+            String.valueOf(ex.getMessage()),
+            ex.action(),
+            ex instanceof OperatorNeededException operator ? operator.commands() : List.of());
+    if (!waiting.equals(open.put(key, waiting))) {
+      events.destructionWaits(key, waiting);
+    }
   }
 
   /**
    * No document ever held the private half of a key in a KMS. Older documents are erased only if
    * the key is compromised, since it is a good key in those.
    */
-  private void erase(long key, String by, boolean onTrust, Verdict verdict) {
-    boolean inKms = remoteKeys.contains(key);
-    boolean erasesDocuments = !inKms || key(key).compromised();
-    Fence fence = fence(key);
-    if (fence == null) {
-      requireUnreferenced(key, verdict);
-      String retained = erasesDocuments ? erasure.fence(keyset.id()) : "";
-      writer.write(editor -> editor.destroy(key, by, retained));
-      fence = Objects.requireNonNull(fence(key));
-    }
-    Erased ofKms = inKms ? remoteKeys.destroy(key, onTrust) : new Erased(List.of(), List.of());
-    Erased erased = erasesDocuments ? ofKms.and(eraseDocuments(fence, onTrust)) : ofKms;
-    Receipt receipt =
-        new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());
-    writer.write(editor -> editor.verified(key, receipt));
+  private boolean erasesDocuments(long key) {
+    return !remoteKeys.contains(key) || key(key).compromised();
   }
 
   private Erased eraseDocuments(Fence fence, boolean onTrust) {
@@ -232,8 +352,12 @@ final class KeyDestroyer {
    * The last count of references: afterwards the key is gone. For a key whose bytes came back with
    * a backup of the store, references can no longer be counted.
    */
-  private Verdict mayErase(long key, Inquiry data) {
-    return key(key).state() == KeyState.DESTROYED ? Verdict.YES : data.mayEnd(key);
+  private Map<Long, Verdict> verdicts(List<Long> keys, Inquiry data) {
+    Map<Long, Verdict> verdicts = new LinkedHashMap<>();
+    for (long key : keys) {
+      verdicts.put(key, key(key).state() == KeyState.DESTROYED ? Verdict.YES : data.mayEnd(key));
+    }
+    return verdicts;
   }
 
   private void requireUnreferenced(long key, Verdict verdict) {
@@ -259,8 +383,11 @@ final class KeyDestroyer {
             });
   }
 
-  private @Nullable Fence fence(long id) {
-    KeyMetadata key = key(id);
+  private boolean isFenced(long key) {
+    return fence(key(key)) != null;
+  }
+
+  private static @Nullable Fence fence(KeyMetadata key) {
     KeyDestruction destruction = key.destruction();
     return key.state() == KeyState.DESTROYED && destruction != null ? destruction.fence() : null;
   }

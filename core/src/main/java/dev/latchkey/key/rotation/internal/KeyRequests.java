@@ -11,9 +11,12 @@ import dev.latchkey.key.rotation.internal.data.Verdict;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,29 +37,94 @@ record KeyRequests(
   private static final int ATTEMPTS = 5;
 
   private static final Set<KeyAction> ENDS_USE =
-      Set.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY, KeyAction.DESTROY);
+      Set.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY);
 
   /** Asks the databases what a request depends on. Needs no lock, and writes nothing. */
   Inquiry prepare(KeyAction action, @Nullable Long key, boolean force) {
     if (action == KeyAction.ROTATE && !force) {
       return data.ask().beforeRotating();
     }
-    if (key != null && ENDS_USE.contains(action)) {
-      Step dryRun =
-          steps
-              .planner(keyset.storeTime())
-              .requested(action, key, force, id -> Optional.empty(), id -> Optional.empty());
-      if (dryRun.block() == null
-          && keyset.metadata().state(key).orElse(null) != KeyState.DESTROYED) {
-        return data.ask().beforeEnding(key);
+    if (key != null && action == KeyAction.DESTROY) {
+      return prepareDestruction(List.of(key));
+    }
+    return key != null
+            && ENDS_USE.contains(action)
+            && block(action, key, keyset.storeTime()) == null
+        ? data.ask().beforeEnding(List.of(key))
+        : data.ask().waiting();
+  }
+
+  /** Counts the references to all keys that a destruction of these keys can remove. */
+  Inquiry prepareDestruction(List<Long> keys) {
+    Instant now = keyset.storeTime();
+    List<Long> counted = new ArrayList<>(destroyable(keys, now));
+    if (!counted.isEmpty()) {
+      counted.addAll(requestedBesides(keys, now));
+    }
+    counted.removeIf(key -> keyset.metadata().state(key).orElse(null) == KeyState.DESTROYED);
+    return data.ask().beforeEnding(counted);
+  }
+
+  /**
+   * Destroys keys together, in the generation in use, which is proven to be the newest.
+   *
+   * @return the refusal or failure of each key that has one
+   */
+  Map<Long, LatchkeyException> destroy(List<Long> keys, boolean force, String by, Inquiry inquiry) {
+    for (int attempt = 1; ; attempt++) {
+      Instant now = keyset.held().reading().readAt();
+      Map<Long, LatchkeyException> failures = new HashMap<>();
+      for (long key : keys) {
+        Step.Block block = block(KeyAction.DESTROY, key, now);
+        if (block != null) {
+          failures.put(key, block.refusal(keyset.id()));
+        } else if (force && attempt == 1) {
+          events.destructionForced(key);
+        }
+      }
+      List<Long> allowed = keys.stream().filter(key -> !failures.containsKey(key)).toList();
+      try {
+        failures.putAll(
+            destroyer.destroy(allowed, requestedBesides(keys, now), by, force, inquiry));
+        return failures;
+      } catch (WriteConflictException ex) {
+        if (attempt == ATTEMPTS) {
+          throw ex;
+        }
+        keyset.followProved();
       }
     }
-    return data.ask().waiting();
+  }
+
+  /** The keys of earlier requests, each of which would otherwise need a fence of its own. */
+  private List<Long> requestedBesides(List<Long> keys, Instant now) {
+    return destroyable(
+        destroyer.unfenced().stream().filter(key -> !keys.contains(key)).toList(), now);
+  }
+
+  private List<Long> destroyable(List<Long> keys, Instant now) {
+    return keys.stream().filter(key -> block(KeyAction.DESTROY, key, now) == null).toList();
+  }
+
+  /** What prevents the end of a key, apart from its data and its uses. */
+  private Step.@Nullable Block block(KeyAction action, long key, Instant now) {
+    return steps
+        .planner(now)
+        .requested(action, key, false, id -> Optional.empty(), id -> Optional.empty())
+        .block();
   }
 
   /** Performs a request on the generation in use, which is proven to be the newest. */
   Optional<String> perform(
       KeyAction action, @Nullable Long key, boolean force, String by, Inquiry inquiry) {
+    if (action == KeyAction.DESTROY) {
+      LatchkeyException failure =
+          destroy(List.of(Objects.requireNonNull(key)), force, by, inquiry).get(key);
+      if (failure != null) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
     if (action == KeyAction.ROTATE && !force) {
       Verdict ignored = inquiry.mayRotate(); // the planner sees the result
     }
@@ -72,12 +140,7 @@ record KeyRequests(
         throw block.refusal(keyset.id());
       }
       try {
-        if (action == KeyAction.DESTROY) {
-          if (force && attempt == 1) {
-            events.destructionForced(Objects.requireNonNull(key));
-          }
-          destroyer.destroy(Objects.requireNonNull(key), by, force, inquiry); // logs itself
-        } else if (action == KeyAction.REWRAP) {
+        if (action == KeyAction.REWRAP) {
           steps.rewrap();
           events.performed(action, key, force);
         } else {

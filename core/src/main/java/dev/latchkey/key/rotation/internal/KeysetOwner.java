@@ -35,7 +35,9 @@ import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -155,7 +157,7 @@ public final class KeysetOwner implements Rotator {
           registry.indexesComputed(definition.id().name());
           uses.rowsMoved();
         });
-    destroyer = new KeyDestroyer(keyset, writer, erasure, remoteKeys, events, clock);
+    destroyer = new KeyDestroyer(keyset, writer, erasure, receipts, remoteKeys, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
 
@@ -399,7 +401,7 @@ public final class KeysetOwner implements Rotator {
     if (chores.firstFailure().isPresent()) {
       rewrapper.checkIfWriteWasRefused(); // first, so that a KMS that refuses is asked once
     }
-    rewrapper.follow();
+    rewrapper.follow(destroyer::offerNewVersion);
   }
 
   private void restoreIfRequested() {
@@ -523,14 +525,44 @@ public final class KeysetOwner implements Rotator {
         rewrapper.checkIfFailing(); // the write may have resolved it
         return note;
       } catch (LatchkeyException ex) {
-        Frozen frozen = keyset.frozen();
-        if (frozen != null && ex.equals(frozen.failure())) {
-          events.failed(ex);
-        }
-        rewrapper.checkIfWriteWasRefused();
+        requestFailed(ex);
         throw ex;
       }
     }
+  }
+
+  /**
+   * Destroys keys together, so that an operator is needed as often as for one key. Each key passes
+   * the checks of a request of its own.
+   *
+   * @return the refusal or failure of each key that has one
+   */
+  public Map<Long, LatchkeyException> destroy(List<Long> keys, String by) {
+    Inquiry inquiry = requests.prepareDestruction(keys);
+    synchronized (this) {
+      Map<Long, LatchkeyException> failures = new HashMap<>();
+      try {
+        keyset.followProved();
+        besideRequest(publicHalf::follow);
+        failures.putAll(requests.destroy(keys, false, by, inquiry));
+        besideRequest(publicHalf::follow);
+        besideRequest(oldGenerations::look); // a fence makes their commands unnecessary
+      } catch (LatchkeyException ex) {
+        keys.forEach(key -> failures.put(key, ex));
+      }
+      failures.keySet().removeIf(keyset.metadata()::isErased); // an instance was faster
+      failures.values().stream().distinct().forEach(this::requestFailed);
+      receipts.follow(keyset.metadata());
+      return failures;
+    }
+  }
+
+  private void requestFailed(LatchkeyException ex) {
+    Frozen frozen = keyset.frozen();
+    if (frozen != null && ex.equals(frozen.failure())) {
+      events.failed(ex);
+    }
+    rewrapper.checkIfWriteWasRefused();
   }
 
   private Optional<String> change(

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,10 @@ public final class KeysetProblems {
         .flatMap(Optional::stream)
         .forEach(problems::add);
     problems.addAll(ofData);
-    keyset.openDestructions().forEach((key, open) -> problems.add(waiting(key, open)));
+    Map<OpenDestruction, List<Long>> waiting = new LinkedHashMap<>();
+    new TreeMap<>(keyset.openDestructions())
+        .forEach((key, open) -> waiting.computeIfAbsent(open, it -> new ArrayList<>()).add(key));
+    waiting.forEach((open, keys) -> problems.add(waiting(keys, open, keyset)));
     Subject subject = Subject.keyset(keyset.id().name());
     return problems.stream().map(each -> each.about(subject)).toList();
   }
@@ -186,7 +190,7 @@ public final class KeysetProblems {
             ? OLD_DOCUMENTS
                 .of("%s", finding)
                 .act(
-                    "Run this command. Once a running instance has rewrapped the keyset, the status shows the next one.")
+                    "Rotate the key-encryption key. Once a running instance has rewrapped the keyset, the status shows the last step.")
                 .run(commands.subList(0, 1))
             : OLD_DOCUMENTS
                 .of("%s, until you run one last command", finding)
@@ -195,10 +199,10 @@ public final class KeysetProblems {
                     "This KMS then refuses earlier copies of the keyset. Files of the action 'backup' still open."));
   }
 
-  private static Problem waiting(long key, OpenDestruction open) {
+  private static Problem waiting(List<Long> keys, OpenDestruction open, KeysetStatus keyset) {
     return DESTRUCTION
         .unlessWarnedBy(open.fix())
-        .of("the destruction of key %s is waiting: %s", key, open.reason())
-        .with(KeyDestroyer.remedy(key, open));
+        .of("the destruction of %s is waiting: %s", Text.keys(keys), open.reason())
+        .with(KeyDestroyer.remedy(keys.get(0), open, keyset.metadata()));
   }
 }

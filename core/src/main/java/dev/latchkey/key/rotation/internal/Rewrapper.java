@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ final class Rewrapper {
   private boolean wasInterrupted;
   private long failedGeneration;
   private @Nullable Attempt attempt;
+  private @Nullable Wrapping offered;
   private @Nullable Instant next;
 
   Rewrapper(
@@ -117,9 +119,10 @@ final class Rewrapper {
   /**
    * Looks for a newer version if it is time, and rewraps the document.
    *
+   * @param offer offers a newer version to a destruction, which then has a few minutes to use it
    * @throws WriteConflictException if another instance wrote at the same time
    */
-  void follow() {
+  void follow(BooleanSupplier offer) {
     isRefreshing = false;
     if (!isUsableAfterRestart()) {
       return;
@@ -142,6 +145,11 @@ final class Rewrapper {
       if (wrapping != null
           && !wrapping.isCurrent()
           && (attempt == null || !attempt.isRecent(wrapping.newest(), now))) {
+        if (!hasReturned && problem == null && !wrapping.equals(offered) && offer.getAsBoolean()) {
+          offered = wrapping;
+          next = now.plus(RETRY);
+          return;
+        }
         writer.write(editor -> {});
         attempt = isCurrentAfterWrite() ? null : new Attempt(wrapping.newest(), now);
       } else if (wrapping != null && (hasReturned || problem != null) && isUnopened()) {

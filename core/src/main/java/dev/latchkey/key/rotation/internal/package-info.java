@@ -102,6 +102,10 @@
  *       only the key's ID.
  * </ol>
  *
+ * <p>All keys whose destruction is requested are counted at one generation, and removed in one
+ * write, so that they share a fence. Any other write after the first step uses up the new
+ * key-encryption key, which is why {@link Rewrapper} lets a destruction go first.
+ *
  * <p>A key file ({@code latchkey.kms.type=file}) holds only one key, which is not replaced and
  * still opens old documents. The receipt then says so. A signing key in a KMS is destroyed in that
  * KMS. The document never held its private half, so older documents are erased only if the key is

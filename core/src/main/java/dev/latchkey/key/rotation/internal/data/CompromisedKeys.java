@@ -139,8 +139,6 @@ public final class CompromisedKeys {
   }
 
   private static String names(List<KeyMetadata> keys) {
-    return keys.stream()
-        .map(key -> Long.toString(key.id()))
-        .collect(Collectors.joining(", ", keys.size() == 1 ? "key " : "keys ", ""));
+    return Text.keys(keys.stream().map(KeyMetadata::id).toList());
   }
 }

@@ -2,6 +2,9 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.References.Found;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,36 +71,46 @@ public final class Inquiries {
     return new Attempt(this::ask);
   }
 
-  /** Counts the references to a key now. Waits for the result of any other question. */
-  public Inquiry beforeEnding(long key) {
-    return answered(key, this::ask);
+  /** Counts the references to keys now. Waits for the result of any other question. */
+  public Inquiry beforeEnding(List<Long> keys) {
+    return answered(keys.stream().map(this::question).toList(), this::ask);
   }
 
   /** Asks for unique indexes now. Waits for the result of any other question. */
   public Inquiry beforeRotating() {
-    return answered(null, this::ask);
+    return answered(List.of(question(null)), this::ask);
   }
 
   public boolean hasPostponed() {
     return !postponed.isEmpty();
   }
 
-  /** Asks the oldest postponed question now, if there is one. Postpones any other. */
+  /**
+   * Asks the oldest postponed question now, if there is one, and postpones any other. All counts
+   * are taken together, so that one write can remove several keys.
+   */
   public Optional<Inquiry> answerPostponed() {
     // a count is expensive, and a refresh asks again if it still needs one
     postponed.removeIf(it -> it.key() != null && it.generation() != generation.getAsLong());
-    Optional<Question> oldest = postponed.stream().findFirst();
+    List<Question> all = List.copyOf(postponed);
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Question> asked =
+        all.get(0).key() == null
+            ? List.of(question(null))
+            : all.stream().filter(it -> it.key() != null).toList();
     try {
-      return oldest.map(it -> answered(it.key(), this::postpone));
+      return Optional.of(answered(asked, this::postpone));
     } finally {
-      oldest.ifPresent(asked -> postponed.removeIf(it -> Objects.equals(it.key(), asked.key())));
+      asked.forEach(each -> postponed.removeIf(it -> Objects.equals(it.key(), each.key())));
     }
   }
 
-  private Inquiry answered(@Nullable Long key, Function<Question, Verdict> otherwise) {
-    Question asked = question(key);
-    Verdict answer = ask(asked);
-    return new Attempt(it -> it.equals(asked) ? answer : otherwise.apply(it));
+  private Inquiry answered(List<Question> asked, Function<Question, Verdict> otherwise) {
+    Map<Question, Verdict> answers = new HashMap<>();
+    asked.forEach(it -> answers.put(it, ask(it)));
+    return new Attempt(it -> answers.containsKey(it) ? answers.get(it) : otherwise.apply(it));
   }
 
   private Question question(@Nullable Long key) {

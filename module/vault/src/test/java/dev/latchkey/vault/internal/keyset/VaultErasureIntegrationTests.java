@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -287,6 +288,39 @@ final class VaultErasureIntegrationTests {
       }
     }
     assertThat(steps).isBetween(15, 44);
+  }
+
+  @Test
+  @Tag("thorough")
+  void resumesTheDestructionOfSeveralKeysAfterACrashAtAnyRequest() {
+    boolean finished = false;
+    for (int steps = 1; !finished; steps++) {
+      assertThat(steps).as("no more requests than for one key").isLessThan(45);
+      String kv = server.mountKv(2);
+      String keys = server.mountTransit();
+      try (RecordingProxy proxy = RecordingProxy.before(server);
+          VaultInstance first = instance(proxy.uri(), server.rootToken(), kv, keys)) {
+        List<Long> old = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+          old.add(first.activeKey());
+          first.rotate();
+          first.rotator().perform(KeyAction.SCHEDULE_DESTROY, old.get(i), false, "alice");
+        }
+        proxy.passOnly(steps);
+        finished = first.rotator().destroy(old, "alice").isEmpty();
+        try (VaultInstance next = instance(server.uri(), server.rootToken(), kv, keys)) {
+          if (firstKey(next).destruction() == null) {
+            assertThat(next.rotator().destroy(old, "alice")).isEmpty();
+          }
+          next.rotator().refresh();
+          assertThat(old)
+              .as("after a crash within request %d", steps)
+              .allMatch(next.rotator().status().metadata()::isErased);
+        }
+        assertThat(server.get(keys + "/keys/latchkey.shop.orders").at("/data/keys").propertyNames())
+            .containsExactly("2");
+      }
+    }
   }
 
   @Test
