@@ -307,7 +307,7 @@ final class Action {
       case DESTROY -> end.destroy();
       default -> throw new IllegalArgumentException(request.action());
     }
-    return batch.report(openProblems(), clock().instant());
+    return batch.report(openProblems(), digest());
   }
 
   private Report act(ActionRequest request) throws InterruptedException {
@@ -446,7 +446,12 @@ final class Action {
   }
 
   private StatusText statusText() {
-    return new StatusText(operations, pageText());
+    return new StatusText(operations, pageText(), digest());
+  }
+
+  private ProblemDigest digest() {
+    String vault = context.getEnvironment().getProperty("latchkey.vault.uri", "your address");
+    return new ProblemDigest(rotation.keysets(), commands, vault, clock().instant());
   }
 
   private PageText pageText() {

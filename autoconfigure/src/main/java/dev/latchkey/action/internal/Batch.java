@@ -5,30 +5,31 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
-import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ import org.springframework.util.StringUtils;
  * One action for several keysets or keys. Each item is a request of its own, with the guards, the
  * audit event and the receipt of a single command. An item that fails does not stop the others.
  *
+ * @see BatchText
  * @see CompromiseAll
  * @see ReencryptAll
  * @see EndCompromisedKeys
@@ -61,25 +63,22 @@ final class Batch {
   private final Map<String, List<Result>> results = new TreeMap<>();
   private final List<Left> left = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> lastNotes = new ArrayList<>();
   private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
   private final Set<String> unreplaced = new HashSet<>();
+  private boolean leavesKeysetsOut;
 
-  private record Result(String message, @Nullable String risk) {}
+  /**
+   * What has happened to a keyset, or to one of its keys.
+   *
+   * @param shared the message for several items with this result, which their names follow
+   */
+  record Result(
+      String keyset, @Nullable String key, String message, String shared, @Nullable String risk) {}
 
   /** An unfinished item, and the command that continues it. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Left(String keyset, @Nullable String key, String reason, String command) {
-
-    String text() {
-      return "Left: keyset %s%s: %s\n%sRun: %s"
-          .formatted(
-              keyset,
-              key == null ? "" : ", key " + key,
-              reason.strip().replaceAll("\\R+", "\n" + INDENT + "| "),
-              INDENT,
-              command);
-    }
-  }
+  record Left(String keyset, @Nullable String key, String reason, String command) {}
 
   record Body(Map<String, Performed> keysets, List<Left> left, List<String> notes) {}
 
@@ -100,6 +99,11 @@ final class Batch {
     return request;
   }
 
+  private ActionRequest request(String keyset, @Nullable String key) {
+    return new ActionRequest(
+        keyset, request.action(), key, null, /* force= */ false, request.by(), request.rate());
+  }
+
   boolean isForAllKeysets() {
     return request.name().isEmpty();
   }
@@ -112,7 +116,10 @@ final class Batch {
         .toList();
   }
 
-  /** Names the keysets that this process cannot change. They leave a compromise unfinished. */
+  /**
+   * Ends the report with the keysets that this process cannot change. They leave a compromise
+   * unfinished.
+   */
   void noteOtherKeysets() {
     OtherKeysets others = OtherKeysets.in(context);
     List<String> lines = new ArrayList<>(others.lines(request.action()));
@@ -131,49 +138,72 @@ final class Batch {
                           .formatted(it.id())));
     }
     if (!lines.isEmpty()) {
-      note(String.join("\n", lines));
+      lastNotes.add(String.join("\n", lines));
     }
+    leavesKeysetsOut = !others.ids().isEmpty();
+  }
+
+  boolean leavesKeysetsOut() {
+    return leavesKeysetsOut;
   }
 
   /** Performs the action for one item. If that or its sequel fails, the item is left. */
   void perform(String keyset, @Nullable String key, Sequel sequel) throws InterruptedException {
-    logger.info("Performing {} on {} (requested by {})", request.action(), keyset, request.by());
-    String again = command(request.action(), keyset, key);
+    announce(keyset);
     try {
-      sequel.follow(
-          (Performed)
-              Objects.requireNonNull(
-                  operations.perform(
-                      new ActionRequest(
-                          keyset,
-                          request.action(),
-                          key,
-                          null,
-                          /* force= */ false,
-                          request.by(),
-                          request.rate()))));
-    } catch (LatchkeyException ex) {
+      sequel.follow((Performed) Objects.requireNonNull(operations.perform(request(keyset, key))));
+    } catch (RuntimeException ex) {
+      failed(keyset, key, ex);
+    }
+  }
+
+  /** Destroys keys of one keyset together. Returns those that were neither refused nor failed. */
+  List<Long> destroy(KeysetOwner keyset, List<Long> keys) {
+    announce(keyset.name());
+    Map<Long, RuntimeException> failures = new HashMap<>();
+    try {
+      failures.putAll(keyset.destroy(keys, request.by()));
+    } catch (RuntimeException ex) {
+      keys.forEach(key -> failures.put(key, ex));
+    }
+    for (Long key : keys) {
+      try {
+        new ActionAudit(context)
+            .add(
+                request(keyset.name(), key.toString()),
+                failures.containsKey(key) ? "refused" : "performed");
+      } catch (RuntimeException ex) { // a listener of the application
+        failures.putIfAbsent(key, ex);
+      }
+      Optional.ofNullable(failures.get(key))
+          .ifPresent(ex -> failed(keyset.name(), key.toString(), ex));
+    }
+    return keys.stream().filter(key -> !failures.containsKey(key)).toList();
+  }
+
+  private void announce(String keyset) {
+    logger.info("Performing {} on {} (requested by {})", request.action(), keyset, request.by());
+  }
+
+  private void failed(String keyset, @Nullable String key, RuntimeException failure) {
+    String again = command(request.action(), keyset, key);
+    if (failure instanceof LatchkeyException ex) {
       logger.warn("Keyset {} is left: {}", keyset, ex.getMessage()); // others may take hours
-      leave(
-          ExitCode.of(ex),
-          new Left(
-              keyset,
-              key,
-              "%s. %s".formatted(ex.getMessage(), commands.advice(keyset, Remedy.of(ex))),
-              again));
-    } catch (RuntimeException ex) { // the message of another library can contain a secret
-      leave(
-          ExitCode.FAILED,
-          new Left(
-              keyset, key, "The action failed with %s.".formatted(ex.getClass().getName()), again));
+      String reason = "%s. %s".formatted(ex.getMessage(), commands.advice(keyset, Remedy.of(ex)));
+      leave(ExitCode.of(ex), new Left(keyset, key, reason, again));
+    } else { // the message of another library can contain a secret
+      String reason = "The action failed with %s.".formatted(failure.getClass().getName());
+      leave(ExitCode.FAILED, new Left(keyset, key, reason, again));
     }
   }
 
   /** Reports on a keyset, without an effect on the exit code. */
   void say(String keyset, @Nullable String message, @Nullable String risk) {
-    results
-        .computeIfAbsent(keyset, it -> new ArrayList<>())
-        .add(new Result(String.valueOf(message), risk));
+    say(new Result(keyset, null, String.valueOf(message), String.valueOf(message), risk));
+  }
+
+  void say(Result result) {
+    results.computeIfAbsent(result.keyset(), it -> new ArrayList<>()).add(result);
   }
 
   /** Counts an item as finished. */
@@ -251,30 +281,33 @@ final class Batch {
   }
 
   /** The result of all items. Its exit code is theirs, or asks for attention if theirs differ. */
-  Report report(List<Problem> problems, Instant now) {
+  Report report(List<Problem> problems, ProblemDigest digest) {
     Map<String, Performed> keysets = new TreeMap<>();
-    List<String> lines = new ArrayList<>();
     results.forEach(
-        (name, own) -> {
-          keysets.put(
-              name,
-              new Performed(
-                  request.action(),
-                  (Keyset) Objects.requireNonNull(operations.named(name)),
-                  joined(own, Result::risk, ". "),
-                  joined(own, Result::message, " ")));
-          for (Result each : own) {
-            lines.add(each.message());
-            Stream.ofNullable(each.risk()).forEach(it -> lines.add(INDENT + "Risk: " + it));
-          }
-        });
+        (name, own) ->
+            keysets.put(
+                name,
+                new Performed(
+                    request.action(),
+                    (Keyset) Objects.requireNonNull(operations.named(name)),
+                    joined(own, Result::risk, ". "),
+                    joined(own, Result::message, " "))));
+    List<Result> shown =
+        results.values().stream().flatMap(List::stream).filter(it -> !isLeft(it)).toList();
     List<String> paragraphs = new ArrayList<>();
     paragraphs.add(
-        keysets().isEmpty() ? "The application owns no keyset." : String.join("\n", lines));
-    paragraphs.add(left.stream().map(Left::text).collect(Collectors.joining("\n")));
+        keysets().isEmpty() ? "The application owns no keyset." : BatchText.results(shown));
+    paragraphs.add(BatchText.risks(shown));
     paragraphs.add(
-        String.join(
-            "\n", ProblemText.lines(problems.stream().filter(this::isUntold).toList(), now)));
+        BatchText.left(
+            left,
+            request.keyAction() == KeyAction.DESTROY
+                ? null
+                : command(request.action(), request.name(), Option.COMPROMISED)));
+    paragraphs.add(
+        String.join("\n", digest.lines(problems.stream().filter(this::isUntold).toList()))
+            .stripTrailing());
+    notes.addAll(lastNotes);
     paragraphs.addAll(notes);
     paragraphs.removeIf(String::isEmpty);
     return new Report(
@@ -283,7 +316,20 @@ final class Batch {
         new Body(keysets, left, notes));
   }
 
+  private boolean isLeft(Result result) {
+    String key = result.key();
+    return key != null
+        && left.stream()
+            .anyMatch(it -> it.keyset().equals(result.keyset()) && key.equals(it.key()));
+  }
+
   private boolean isUntold(Problem problem) {
+    if (problem.kind().asksForBackup()) { // it is the next step, or follows the last round
+      return notes.stream().noneMatch(it -> it.endsWith(commands.backup()))
+          && !(request.keyAction() == KeyAction.DESTROY
+              && hasLeftItems()
+              && problem.severity() != Severity.CRITICAL);
+    }
     String kind = problem.kind().name();
     return !REPLACED.contains(kind)
         && !(kind.equals(STILL_ACTIVE) && unreplaced.contains(problem.name()));

@@ -69,7 +69,15 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
             .attempt(batch.request().by());
     KeysetStatus now = keyset.status();
     batch.say(
-        keyset.name(), Outcome.of(KeyAction.COMPROMISE, null, now.metadata(), now), marked.risk());
+        new Batch.Result(
+            keyset.name(),
+            null,
+            Outcome.of(KeyAction.COMPROMISE, null, now.metadata(), now),
+            "All keys of these keysets are marked as compromised, and "
+                + (now.metadata().active().compromised()
+                    ? "the old key is still active"
+                    : "a new key is active"),
+            marked.risk()));
     if (hasTried ? now.metadata().active().compromised() : Action.keepsCompromisedKey(keyset)) {
       batch.skipUnreplaced(keyset);
     } else {

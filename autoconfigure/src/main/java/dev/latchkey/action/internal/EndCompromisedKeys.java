@@ -1,19 +1,18 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.actuate.RotationDescriptor.Performed;
-import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Schedules, cancels or performs the destruction of each compromised key. */
 record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
@@ -24,7 +23,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       if (each.data().metadata().active().compromised()) {
         batch.skipUnreplaced(each);
       } else if (batch.isForAllKeysets() && !keys.isEmpty() && uncounted.of(each).isPresent()) {
-        leaveUnscheduled(each, keys);
+        leaveUnscheduled(each);
       } else {
         perform(each, keys, "to schedule");
       }
@@ -57,33 +56,30 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
 
   void destroy() throws InterruptedException {
     for (KeysetOwner each : batch.keysets()) {
-      // scheduled keys first: writing a receipt would use up the new version of the
-      // key-encryption key that an operator has created for the next destruction
-      List<KeyMetadata> keys = new ArrayList<>(compromised(each, KeyState.DESTROY_SCHEDULED));
-      keys.addAll(compromised(each, KeyState.DESTROYED));
-      perform(each, keys, "that is scheduled");
+      destroyTogether(each);
       if (each.data().metadata().active().compromised()) {
         batch.skipUnreplaced(each);
       }
-      List<KeyMetadata> remaining = compromised(each, KeyState.COMPROMISED);
-      if (!remaining.isEmpty()) {
-        leaveUnscheduled(each, remaining);
+      if (!compromised(each, KeyState.COMPROMISED).isEmpty()) {
+        leaveUnscheduled(each);
       }
     }
     if (batch.hasLeftItems()) {
       batch.next("Repeat this command until each key has a receipt.", command(KeyAction.DESTROY));
+    } else if (batch.leavesKeysetsOut()) {
+      batch.note(
+          "Next: This command has destroyed no key of the keysets below. Once their compromised keys are destroyed too, restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");
     } else {
       batch.note(
           "Next: Restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");
     }
   }
 
-  private void leaveUnscheduled(KeysetOwner keyset, List<KeyMetadata> keys) {
+  private void leaveUnscheduled(KeysetOwner keyset) {
     batch.skip(
         keyset.name(),
-        "These compromised keys are not scheduled for destruction: %s.%s"
+        "It has compromised keys that are not scheduled for destruction.%s"
             .formatted(
-                keys.stream().map(it -> Long.toString(it.id())).collect(Collectors.joining(", ")),
                 uncounted
                     .of(keyset)
                     .map(
@@ -97,27 +93,66 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       throws InterruptedException {
     String name = keyset.name();
     if (keys.isEmpty()) {
-      batch.say(name, "Keyset %s has no compromised key %s.".formatted(name, selection), null);
+      sayNone(name, selection);
     }
     for (KeyMetadata each : keys) {
       String key = Long.toString(each.id());
-      batch.perform(name, key, performed -> ended(name, key, performed));
+      batch.perform(
+          name,
+          key,
+          it -> {
+            say(name, key, String.valueOf(it.message()), it.risk());
+            batch.done();
+          });
     }
   }
 
-  private void ended(String keyset, String key, Performed performed) {
-    batch.say(keyset, performed.message(), performed.risk());
-    if (RotationOperations.isOpen(performed, key)) {
-      batch.leave(
-          ExitCode.ATTENTION,
-          new Batch.Left(
-              keyset,
-              key,
-              "The destruction has no receipt yet. Have an operator resolve its problem destruction-waiting first.",
-              batch.command(performed.action(), keyset, key)));
-    } else {
-      batch.done();
+  private void destroyTogether(KeysetOwner keyset) {
+    String name = keyset.name();
+    List<Long> keys =
+        Stream.of(KeyState.DESTROY_SCHEDULED, KeyState.DESTROYED)
+            .flatMap(state -> compromised(keyset, state).stream())
+            .map(KeyMetadata::id)
+            .toList();
+    if (keys.isEmpty()) {
+      sayNone(name, "that is scheduled");
+      return;
     }
+    List<Long> accepted = batch.destroy(keyset, keys);
+    KeysetStatus after = keyset.status();
+    for (long id : accepted) {
+      String key = Long.toString(id);
+      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after), null);
+      if (after.metadata().isErased(id)) {
+        batch.done();
+      } else {
+        batch.leave(
+            ExitCode.ATTENTION,
+            new Batch.Left(
+                name,
+                key,
+                "The destruction has no receipt yet (destruction-waiting).",
+                batch.command(KeyAction.DESTROY.text(), name, key)));
+      }
+    }
+  }
+
+  private void say(String keyset, String key, String message, @Nullable String risk) {
+    String shared =
+        switch (batch.request().keyAction()) {
+          case SCHEDULE_DESTROY ->
+              "Keys that are now scheduled for destruction, and no longer usable";
+          case CANCEL_DESTROY -> "Keys that are no longer scheduled for destruction";
+          default -> "Keys that are now destroyed";
+        };
+    batch.say(new Batch.Result(keyset, key, message, shared, risk));
+  }
+
+  private void sayNone(String keyset, String selection) {
+    String message = "Keyset %s has no compromised key %s.".formatted(keyset, selection);
+    batch.say(
+        new Batch.Result(
+            keyset, null, message, "These keysets have no compromised key " + selection, null));
   }
 
   /** The compromised keys in a state, other than those with a receipt. */

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Lays out the keys of keysets as a table, each keyset with its active key first. */
 record KeyTable(Instant now) {
@@ -23,34 +24,53 @@ record KeyTable(Instant now) {
   private static final List<String> HEADER =
       List.of("KEYSET", "KEY", "STATE", "SINCE", "ROWS", "NEXT");
 
+  /** A row for each key. */
   List<String> lines(Map<String, Keyset> keysets) {
+    return table(keysets, Integer.MAX_VALUE);
+  }
+
+  /** Many compromised keys in one state share a row, since actions select them without IDs. */
+  List<String> summary(Map<String, Keyset> keysets) {
+    return table(keysets, Groups.FEW);
+  }
+
+  private List<String> table(Map<String, Keyset> keysets, int listed) {
     if (keysets.isEmpty()) {
       return List.of();
     }
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     keysets.forEach(
-        (name, keyset) ->
-            keyset.keys().stream()
-                .sorted(
-                    Comparator.comparing(
-                            (RotationDescriptor.Key key) -> key.state() != KeyState.ACTIVE)
-                        .thenComparing(RotationDescriptor.Key::state))
-                .forEach(
-                    key ->
-                        rows.add(
-                            List.of(
-                                name,
-                                key.id(),
-                                state(key),
-                                since(key),
-                                rows(key),
-                                next(key, keyset)))));
+        (name, keyset) -> {
+          List<RotationDescriptor.Key> keys = new ArrayList<>(keyset.keys());
+          keys.sort(
+              Comparator.comparing((RotationDescriptor.Key key) -> key.state() != KeyState.ACTIVE)
+                  .thenComparing(RotationDescriptor.Key::state));
+          for (List<RotationDescriptor.Key> alike :
+              Groups.of(
+                  keys,
+                  key ->
+                      key.compromised()
+                          ? List.of(state(key), since(key), next(key, keyset))
+                          : key.id())) {
+            if (alike.size() > listed) {
+              rows.add(row(name, alike, keyset));
+            } else {
+              alike.forEach(key -> rows.add(row(name, List.of(key), keyset)));
+            }
+          }
+        });
     String format =
         IntStream.range(0, HEADER.size())
             .map(i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElseThrow())
             .mapToObj(width -> "%-" + width + "s")
             .collect(Collectors.joining("  "));
     return rows.stream().map(row -> format.formatted(row.toArray()).stripTrailing()).toList();
+  }
+
+  private List<String> row(String name, List<RotationDescriptor.Key> keys, Keyset keyset) {
+    RotationDescriptor.Key key = keys.get(0);
+    String id = keys.size() == 1 ? key.id() : keys.size() + " keys";
+    return List.of(name, id, state(key), since(key), rows(keys), next(key, keyset));
   }
 
   private static String state(RotationDescriptor.Key key) {
@@ -68,15 +88,17 @@ record KeyTable(Instant now) {
     return key.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private static String rows(RotationDescriptor.Key key) {
-    References counted = key.references();
-    if (counted == null) {
+  private static String rows(List<RotationDescriptor.Key> keys) {
+    List<References> counted =
+        keys.stream().flatMap(it -> Stream.ofNullable(it.references())).toList();
+    if (counted.isEmpty()) {
       return "-";
     }
-    if (counted.complete()) {
-      return Text.number(counted.count());
+    long count = counted.stream().mapToLong(References::count).sum();
+    if (counted.size() == keys.size() && counted.stream().allMatch(References::complete)) {
+      return Text.number(count);
     }
-    return counted.count() == 0 ? "unknown" : Text.number(counted.count()) + " or more";
+    return count == 0 ? "unknown" : Text.number(count) + " or more";
   }
 
   private String next(RotationDescriptor.Key key, Keyset keyset) {

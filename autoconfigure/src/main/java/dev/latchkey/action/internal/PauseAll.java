@@ -61,7 +61,7 @@ record PauseAll(
             new Batch.Left(name, null, reason, Batch.command(commands, all.action(), name, null)));
       }
     }
-    left.forEach(each -> lines.add(each.text()));
+    left.forEach(each -> lines.add(BatchText.left(List.of(each), null)));
     if (lines.isEmpty()) {
       lines.add(
           names.isEmpty()

@@ -42,10 +42,12 @@ final class StatusText {
   private final StringBuilder text = new StringBuilder();
   private final RotationOperations operations;
   private final PageText page;
+  private final ProblemDigest digest;
 
-  StatusText(RotationOperations operations, PageText page) {
+  StatusText(RotationOperations operations, PageText page, ProblemDigest digest) {
     this.operations = operations;
     this.page = page;
+    this.digest = digest;
   }
 
   /**
@@ -85,7 +87,8 @@ final class StatusText {
     if (isCritical) {
       facts(top);
     }
-    table(keysets);
+    KeyTable table = new KeyTable(page.now());
+    table(only == null ? table.summary(keysets) : table.lines(keysets));
     keysets.forEach(only == null ? this::progress : this::details);
     paragraph();
     named("Secret", status.secrets(), isShown, StartupSummary::describe);
@@ -113,7 +116,7 @@ final class StatusText {
         performed.keyset().keys().stream()
             .anyMatch(it -> it.state() == KeyState.ACTIVE && it.references() != null);
     entries(problems, isCounted ? Map.of(name, performed.keyset()) : Map.of());
-    table(Map.of(name, performed.keyset()));
+    table(new KeyTable(page.now()).summary(Map.of(name, performed.keyset())));
     details(name, performed.keyset());
     return text.toString();
   }
@@ -131,9 +134,9 @@ final class StatusText {
     facts.forEach(this::line);
   }
 
-  private void table(Map<String, Keyset> keysets) {
+  private void table(List<String> rows) {
     paragraph();
-    new KeyTable(page.now()).lines(keysets).forEach(this::line);
+    rows.forEach(this::line);
     paragraph();
   }
 
@@ -241,7 +244,7 @@ final class StatusText {
               .forEach(it -> routine.add("OPTIONAL  %s: %s".formatted(name, it)));
         });
     paragraph();
-    ProblemText.lines(own, page.now()).forEach(this::line);
+    digest.lines(own).forEach(this::line);
     routine.forEach(this::line);
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -66,14 +67,18 @@ public record BackupSummary(
   }
 
   private static String text(Map<Long, KeyState> keys) {
-    return keys.entrySet().stream()
+    Map<KeyState, StringJoiner> byState = new LinkedHashMap<>();
+    keys.forEach(
+        (id, state) ->
+            byState.computeIfAbsent(state, it -> new StringJoiner(" ")).add(id.toString()));
+    return byState.entrySet().stream()
         .map(
-            key ->
+            same ->
                 "%s (%s)"
                     .formatted(
-                        key.getKey(),
+                        same.getValue(),
                         PageText.word(
-                            key.getValue().name().toLowerCase(Locale.ROOT).replace('_', '-'))))
+                            same.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-'))))
         .collect(Collectors.joining(", "));
   }
 }

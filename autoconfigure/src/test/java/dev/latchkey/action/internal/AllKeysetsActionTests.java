@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.internal.RotationService;
 import jakarta.annotation.Resource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -237,6 +244,86 @@ class AllKeysetsActionTests {
     act(0, "action=cancel-destroy", ALL, COMPROMISED);
 
     assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).containsExactly("orders");
+  }
+
+  @Test
+  void namesTheKeysetsWhoseStoredOutputsStopWorking() {
+    shop.properties.addAll(
+        List.of(
+            "latchkey.keysets.audit.template=HMAC_SHA256_256BITTAG",
+            "latchkey.keysets.receipts.template=ED25519",
+            "latchkey.keysets.cookies.template=AES256_GCM",
+            "latchkey.keysets.cookies.when-compromised=reject"));
+    shop.deploy();
+    String risk = "Risk: audit, receipts: Stored MACs and signatures";
+
+    assertThat(act(4, "action=reencrypt", ALL).out()).doesNotContain("Risk");
+    assertThat(act(0, "action=compromise", ALL).out())
+        .contains(risk, "Risk: tokens: Tokens", "Risk: cookies: With when-compromised=reject")
+        .containsOnlyOnce("trusted source")
+        .containsOnlyOnce("If an older document is restored")
+        .contains("audit.minimum-generation=", "tokens.minimum-generation=");
+    assertThat(act(4, "action=reencrypt", ALL).out()).contains(risk).doesNotContain("needs no");
+    assertThat(act(0, "action=compromise", "keyset=audit").out()).contains("Stored MACs");
+  }
+
+  @Test
+  void saysEachRiskAndCommandOnceAndKeepsEachKeyInTheJson() {
+    shop.properties.add("latchkey.keysets.files.template=AES256_GCM");
+    shop.deploy();
+    act(0, "action=rotate", "keyset=orders");
+    act(0, "action=compromise", ALL);
+
+    assertThat(act(4, "action=status").out())
+        .containsOnlyOnce("Risk: ")
+        .containsOnlyOnce("Run: ")
+        .containsPattern("orders +3 keys +compromised")
+        .contains("schedule-destroy --latchkey.all-keysets=true --latchkey.key=compromised");
+    assertThat(act(4, "action=status", "keyset=orders").out())
+        .contains("schedule-destroy --latchkey.keyset=orders --latchkey.key=compromised")
+        .doesNotContain("3 keys");
+    for (String each : List.of("files", "orders", "tokens")) {
+      assertThat(act(0, "action=schedule-destroy", "keyset=" + each, COMPROMISED).out())
+          .containsOnlyOnce("Risk: ");
+    }
+    assertThat(act(3, "action=destroy", ALL, COMPROMISED).out()).containsOnlyOnce("Run: ");
+    assertThat(act(3, "action=destroy", ALL, COMPROMISED, "format=json").json().path("left"))
+        .hasSize(7)
+        .allMatch(it -> it.path("command").asString().endsWith(it.path("key").asString()));
+    assertThat(audited("action=destroy", ALL, COMPROMISED))
+        .hasSize(7)
+        .doesNotHaveDuplicates()
+        .allMatch(it -> "refused".equals(it.get("outcome")));
+    assertThat(act(0, "action=cancel-destroy", ALL, COMPROMISED).out())
+        .contains("no longer scheduled for destruction: 2 each in files, tokens; 3 in orders.");
+  }
+
+  @Test
+  void advisesOneRunForTheCompromisedDataOfManyKeysets() {
+    shop.properties.add("latchkey.keysets.files.template=AES256_GCM");
+    shop.deploy();
+    act(0, "action=compromise", ALL);
+    JarCommands jar = new JarCommands("java");
+    List<Problem> problems =
+        Stream.of("files", "orders", "tokens")
+            .map(
+                it ->
+                    ProblemKind.critical("compromised-data")
+                        .of("data uses key 1")
+                        .act("Move 3 rows of %s.", it)
+                        .send(Request.reencrypt())
+                        .about(Subject.keyset(it)))
+            .map(jar::advise)
+            .toList();
+
+    try (var instance = shop.application().run()) {
+      var keysets = instance.getBean(RotationService.class).keysets();
+      assertThat(new ProblemDigest(keysets, jar, "", Instant.EPOCH).lines(problems))
+          .containsExactly(
+              "CRITICAL  files: data uses key 1; likewise for orders, tokens (compromised-data)",
+              "          Do: Move the data to the active keys.",
+              "          Run: java --latchkey.action=reencrypt --latchkey.all-keysets=true");
+    }
   }
 
   private Result act(int code, String... options) {

@@ -15,9 +15,25 @@ public final class CompromiseRisks {
 
   /** Adds the risks of a keyset whose keys were just marked to the risk of the request itself. */
   public static Optional<String> of(KeysetStatus keyset, Optional<String> ofRequest) {
-    return Stream.of(ofRequest, masterKey(keyset), olderDocuments(keyset))
+    return Stream.of(ofRequest, rejected(keyset), masterKey(keyset), olderDocuments(keyset))
         .flatMap(Optional::stream)
         .reduce((first, second) -> first + ". " + second);
+  }
+
+  /** What stops working with the compromised keys of a keyset, and that no run can move. */
+  public static Optional<String> rejected(KeysetStatus keyset) {
+    if (!keyset.policy().rejectCompromised()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (keyset.template().family()) {
+          case MAC, SIGNATURE ->
+              "Stored MACs and signatures of a compromised key never verify again once a new key is active. Then compute new ones for the records that a trusted source confirms, and reissue the rest";
+          case JWT_MAC, JWT_SIGNATURE ->
+              "Tokens of a compromised key are rejected once a new key is active, so reissue long-lived tokens then";
+          default ->
+              "With when-compromised=reject, data of a compromised key neither decrypts nor can be re-encrypted once a new key is active";
+        });
   }
 
   /** Only a rewrap moves a keyset to another master key, and this process may lack the new key. */

@@ -149,6 +149,7 @@ final class SituationsIntegrationTests {
     String shown =
         stable(
             String.join("\n", outputs)
+                .replaceAll("(?<=operator of Vault at )[^,]+", "https://vault.example.org")
                 .replace(shop.mount, "secret")
                 .replace(shop.transit, "transit")
                 .replace(shop.schema, "shop"));
