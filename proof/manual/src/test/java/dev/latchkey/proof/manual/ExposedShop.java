@@ -168,10 +168,14 @@ final class ExposedShop implements AutoCloseable {
         .initializers(context -> context.getBeanFactory().addBeanPostProcessor(later));
   }
 
-  /** Stops the instance, and moves the clocks of the database and of later processes. */
-  void stopFor(Duration time) {
+  void stop() {
     visitors.sendTo(null);
     instance.close();
+  }
+
+  /** Stops the instance, and moves the clocks of the database and of later processes. */
+  void stopFor(Duration time) {
+    stop();
     ahead = time;
     for (String clock : List.of("now", "clock_timestamp")) {
       sql.sql(

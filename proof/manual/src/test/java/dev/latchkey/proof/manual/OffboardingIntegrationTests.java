@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
-import dev.latchkey.action.internal.ActionRun;
+import com.google.crypto.tink.Mac;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.ActionRequest;
@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,6 +63,11 @@ class OffboardingIntegrationTests {
   private Map<Long, String> stolenKeys;
   private String stolenToken;
   private byte[] file;
+  private List<String> keysets = KEYSETS;
+  private VaultOperator operator;
+
+  /** The outputs of the actions of steps 5 to 9. */
+  private final List<String> outputs = new ArrayList<>();
 
   @BeforeEach
   void createTheProject(@TempDir Path home) throws IOException {
@@ -126,6 +133,21 @@ class OffboardingIntegrationTests {
   }
 
   @Test
+  void endsADestructionWithTheKeysetsThatItLeftOut() throws Exception {
+    shop.useMasterKey();
+    shop.goLive();
+    shop.sql
+        .sql("insert into latchkey_keysets values ('shop-prod/of-worker', 1, 'x', now())")
+        .update();
+
+    assertThat(shop.jar(commands(9, 2).get(1), 0).lines())
+        .noneMatch(it -> it.startsWith("Next: Restart"))
+        .last()
+        .asString()
+        .startsWith("Left out: keyset of-worker");
+  }
+
+  @Test
   @Tag("thorough")
   void locksOutAnEngineerWhoHadTheMasterKey() throws Exception {
     shop.useMasterKey();
@@ -179,6 +201,8 @@ class OffboardingIntegrationTests {
     BaoServer server = useVault();
     String secretId = giveSecretId();
     goLive();
+    Map<String, byte[]> tags = rotateFourTimes();
+    assertThat(stolenKeys).hasSize(8 * 6);
     Map<String, String> login = Map.of("role_id", "shop-prod", "secret_id", secretId);
     String token = server.post("auth/approle/login", login).at("/auth/client_token").asString();
     String asEngineer =
@@ -190,24 +214,74 @@ class OffboardingIntegrationTests {
     server.post(ROLE + "/secret-id/destroy", Map.of("secret_id", secretId));
     server.post("auth/token/revoke", Map.of("token", token));
     replaceTheBackupKeyAndTheSecrets();
-    replaceTheKeys();
-    String status = commands(6, 1).get(0);
-    assertThat(operate(shop.jar(status, 4))).hasSameSizeAs(KEYSETS);
-    await()
-        .until(
-            () ->
-                shop.instance().getBean(RotationStatus.class).keysets().values().stream()
-                    .allMatch(it -> it.closingCommands().size() == 1));
-    assertThat(operate(shop.jar(status, 4))).hasSameSizeAs(KEYSETS);
+    String marked = replaceTheKeys();
+    assertThat(marked).containsOnlyOnce("Risk: audit, receipts: Stored MACs and signatures");
+    makeOlderCopiesUseless(marked);
+    replaceTheTags(tags);
     reencrypt();
     replaceTheBackups();
     destroyTheOldKeys();
 
+    operator.assertThatNoVersionOpensTo(stolenKeys.keySet());
+    for (Map.Entry<String, byte[]> each : tags.entrySet()) {
+      audit().verifyMac(each.getValue(), each.getKey().getBytes(UTF_8));
+    }
+    assertFewCommandsAndWords();
     for (String each : KEYSETS) {
       assertThat(shell.type(asEngineer + each, 2)).contains("permission denied");
     }
     assertThatThrownBy(() -> server.post("auth/approle/login", login))
         .hasMessageContaining("invalid");
+  }
+
+  /** Gives each keyset six keys, and returns a record with its MAC for each retired key. */
+  private Map<String, byte[]> rotateFourTimes() throws Exception {
+    Map<String, byte[]> tags = new HashMap<>();
+    for (int round = 0; round < 4; round++) {
+      tags.put("record " + round, audit().computeMac(("record " + round).getBytes(UTF_8)));
+      shop.visitors.sendTo(shop.instance()); // writes a row with each key
+      for (String each : keysets) {
+        shop.instance()
+            .getBean(RotationOperations.class)
+            .perform(new ActionRequest(each, "rotate", null, null, true, "alice"));
+      }
+    }
+    shop.jar(commands(7, 3).get(2).replace("all-keysets=true", "keyset=customers-index"), 0);
+    stolenKeys = storedKeys(keysets);
+    return tags;
+  }
+
+  private void makeOlderCopiesUseless(String marked) throws Exception {
+    String status = commands(6, 1).get(0);
+    shop.stop();
+    operator.paste(marked);
+    assertThat(shop.jar(status, 4)).as("before the rewrap").doesNotContain("vault write");
+    shop.deploy();
+    await()
+        .until(
+            () ->
+                shop.instance().getBean(RotationStatus.class).keysets().values().stream()
+                    .allMatch(it -> it.closingCommands().size() == 1));
+    operator.paste(follow(status, 4));
+  }
+
+  private void replaceTheTags(Map<String, byte[]> tags) throws GeneralSecurityException {
+    for (Map.Entry<String, byte[]> each : tags.entrySet()) {
+      byte[] confirmed = each.getKey().getBytes(UTF_8);
+      assertThatThrownBy(() -> audit().verifyMac(each.getValue(), confirmed))
+          .isInstanceOf(GeneralSecurityException.class);
+      each.setValue(audit().computeMac(confirmed));
+    }
+  }
+
+  private void assertFewCommandsAndWords() {
+    int commands = outputs.size() + operator.blocks();
+    int words = find("\\S+", String.join("\n", outputs).replaceAll("(?m)^vault .*", "")).size();
+    System.out.printf("Steps 5 to 9: %s commands and blocks, %s words%n", commands, words);
+    assertThat(commands).isLessThanOrEqualTo(16);
+    assertThat(words).isLessThanOrEqualTo(2_500);
+    assertThat(outputs)
+        .allSatisfy(it -> assertThat(find("(Risk|Run): .*", it)).doesNotHaveDuplicates());
   }
 
   private BaoServer useVault() throws Exception {
@@ -218,6 +292,11 @@ class OffboardingIntegrationTests {
         latchkey.vault.authentication=approle
         latchkey.vault.app-role.role-id=shop-prod
         latchkey.vault.app-role.secret-id-file=%s
+        latchkey.keysets.audit.template=HMAC_SHA256_256BITTAG
+        latchkey.keysets.links.template=JWT_HS256
+        latchkey.keysets.partners.template=JWT_ES256
+        latchkey.keysets.partners.private-keys=kms
+        latchkey.keysets.receipts.template=ED25519
         """
             .formatted(vault.address(), shop.home.resolve("secret-id")));
     shop.variables.put("VAULT_ADDR", vault.address());
@@ -226,6 +305,12 @@ class OffboardingIntegrationTests {
     shell.variables.putAll(shop.variables);
     vault.server.delete("sys/mounts/secret");
     SealedShop.type(shell, BackedUpShop.section("Prepare an empty Vault").first("sh"));
+    keysets =
+        Stream.concat(KEYSETS.stream(), Stream.of("audit", "links", "partners", "receipts"))
+            .toList();
+    operator =
+        new VaultOperator(
+            vault, shell, shop.latchkey("latchkey policy operator --profiles prod", ""), keysets);
     return vault.server;
   }
 
@@ -254,7 +339,7 @@ class OffboardingIntegrationTests {
 
   private String replaceTheKeys() {
     assertThat(accounts().emailOf(stolenToken)).isEqualTo("engineer@example.org");
-    String output = shop.jar(commands(5, 1).get(0), 4);
+    String output = follow(commands(5, 1).get(0), 4);
     assertThat(left(output)).as(output).containsExactly("customers-index");
     assertThat(output)
         .contains("vault@secret/shop/prod", options(commands(7, 3).get(0)), "action=backup");
@@ -269,13 +354,13 @@ class OffboardingIntegrationTests {
   private void reencrypt() throws Exception {
     List<String> commands = commands(7, 3);
     shop.visitors.pauseWrites(true);
-    shop.jar(commands.get(0), 0);
-    assertThat(shop.jar(commands.get(1), 0)).contains(options(commands.get(2)));
-    String output = shop.jar(commands.get(2), 4);
+    follow(commands.get(0), 0);
+    assertThat(follow(commands.get(1), 0)).contains(options(commands.get(2)));
+    String output = follow(commands.get(2), 4);
     assertThat(left(output)).as(output).containsExactly("files");
     assertThat(output)
         .contains("keyset customers-index is complete", options(commands(9, 2).get(0)))
-        .doesNotContain("old-documents");
+        .doesNotContain("old-documents", "needs no");
     shop.visitors.pauseWrites(false);
     shop.visitors.assertNothingIsLost();
   }
@@ -288,7 +373,7 @@ class OffboardingIntegrationTests {
               .replace("shop.backup", backups.findFirst().orElseThrow().toString())
               .replace("COPY", shop.copyDatabase());
       shop.jar(drill.replace("offline.json", shop.home.resolve("offline.json").toString()), 1);
-      shop.jar(
+      follow(
           drill.replace("offline.json", shop.home.resolve("shop-prod-offline-2.json").toString()),
           0);
     }
@@ -297,17 +382,17 @@ class OffboardingIntegrationTests {
   /** With a master key, the team has forgotten to move its file. */
   private void destroyTheOldKeys() throws Exception {
     String destroy = commands(9, 2).get(1);
-    String scheduled = shop.jar(commands(9, 2).get(0), 4);
+    String scheduled = follow(commands(9, 2).get(0), 4);
     assertThat(left(scheduled)).containsExactly("files");
     assertThat(scheduled).contains(options(destroy));
     Set<Long> kept = new HashSet<>(stolenKeys.keySet());
     kept.retainAll(storedKeys(List.of("files")).keySet());
     if (vault != null) {
       file = files().encrypt(files().decrypt(file, new byte[0]), new byte[0]);
-      shop.jar(find("java -jar .*keyset=files.*", scheduled).get(0), 0);
+      follow(find("java -jar .*keyset=files.*", scheduled).get(0), 0);
       kept.clear();
     }
-    Map<Long, String> expected = storedKeys(KEYSETS);
+    Map<Long, String> expected = storedKeys(keysets);
     assertThat(stolenKeys)
         .allSatisfy(
             (key, before) ->
@@ -319,18 +404,21 @@ class OffboardingIntegrationTests {
       vault.jump(Duration.ofDays(8));
     }
     shop.deploy();
-    ActionRun last = shop.jar(destroy);
-    // two keys take three rounds, and one more for each rewrap of the instance in between
-    for (int round = 0; vault != null && round < 5 && last.code() != 0; round++) {
-      operate(last.out());
-      last = shop.jar(destroy);
+    if (vault != null) {
+      String first = follow(destroy, 4);
+      assertThat(first).doesNotContain("Risk", "min_decryption_version");
+      operator.paste(first);
+      String second = follow(destroy, 4);
+      assertThat(second).containsOnlyOnce("cannot be recovered").containsOnlyOnce("java -jar");
+      operator.paste(second);
     }
+    String last = follow(destroy, kept.isEmpty() ? 0 : 4);
 
-    assertThat(last.code()).as(last.out()).isEqualTo(kept.isEmpty() ? 0 : 4);
-    assertThat(left(last.out())).isEqualTo(kept.isEmpty() ? List.of() : List.of("files"));
-    assertThat(last.out()).contains(kept.isEmpty() ? "Restart the instances" : "Repeat this");
+    assertThat(left(last)).isEqualTo(kept.isEmpty() ? List.of() : List.of("files"));
+    assertThat(last).contains(kept.isEmpty() ? "Restart the instances" : "Repeat this");
     expected.values().removeIf("DESTROY_SCHEDULED"::equals);
-    assertThat(storedKeys(KEYSETS)).isEqualTo(expected);
+    assertThat(storedKeys(keysets)).isEqualTo(expected);
+    follow(commands(7, 3).get(1), 0);
     shop.deploy();
     shop.visitors.assertNothingIsLost();
     assertThat(files().decrypt(file, new byte[0])).isEqualTo(CONTRACT);
@@ -338,13 +426,11 @@ class OffboardingIntegrationTests {
         .isEqualTo("new@example.org");
   }
 
-  /** Runs the commands that an output has for an operator, and returns them. */
-  private List<String> operate(String output) throws Exception {
-    List<String> commands = find("(?<=Run: )vault .*", output);
-    for (String each : commands) {
-      shell.type(each, 0);
-    }
-    return commands;
+  /** Runs a command that a reader of the guide has to type, and to read the output of. */
+  private String follow(String command, int code) {
+    String output = shop.jar(command, code);
+    outputs.add(output);
+    return output;
   }
 
   /** The state of each key that is not destroyed, from the plain metadata of the documents. */
@@ -395,6 +481,10 @@ class OffboardingIntegrationTests {
 
   private Accounts accounts() {
     return shop.instance().getBean(Accounts.class);
+  }
+
+  private Mac audit() {
+    return shop.instance().getBean("auditMac", Mac.class);
   }
 
   private Aead files() {
