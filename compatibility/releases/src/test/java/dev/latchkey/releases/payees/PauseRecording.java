@@ -21,7 +21,7 @@ public final class PauseRecording {
   /** Takes a step and a directory, which it ignores, and the store's properties. */
   public static void main(String[] arguments) {
     PayeeRecording.save(
-        LongStream.rangeClosed(1, PayeeApplication.PAYEES + 1),
+        LongStream.rangeClosed(1, PayeeApplication.OLD),
         Map.of(
             "spring.jpa.hibernate.ddl-auto",
             "create",
@@ -32,6 +32,11 @@ public final class PauseRecording {
       perform(application, "reencrypt", Long.toString(RATE));
       perform(application, "pause", null);
     }
+    // the run may have moved the earlier rows before it noticed the pause
+    PayeeRecording.save(
+        LongStream.rangeClosed(PayeeApplication.OLD + 1, PayeeApplication.PAYEES + 1),
+        Map.of("latchkey.fields.plaintext.payee.iban", "write"),
+        arguments);
   }
 
   private static void perform(
