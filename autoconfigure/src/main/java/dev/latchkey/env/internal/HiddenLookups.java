@@ -105,10 +105,10 @@ public final class HiddenLookups {
 
   private void report() {
     if (reported.compareAndSet(false, true)) {
-      for (Comparison each : results) {
-        if (each.result() == Comparison.Result.EQUAL) {
-          logger.info("{}", each.text());
-        } else {
+      List<Comparison> all = results;
+      Comparison.textOfEqual(all).ifPresent(logger::info);
+      for (Comparison each : all) {
+        if (each.result() != Comparison.Result.EQUAL) {
           logger.warn("{}", each.text());
         }
       }

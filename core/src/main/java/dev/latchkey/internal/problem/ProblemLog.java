@@ -2,6 +2,7 @@ package dev.latchkey.internal.problem;
 
 import dev.latchkey.internal.Printable;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +52,22 @@ public final class ProblemLog {
     Map<Topic, List<Problem>> now =
         problems.stream()
             .collect(Collectors.groupingBy(Topic::of, LinkedHashMap::new, Collectors.toList()));
+    List<Problem> logged =
+        problems.stream()
+            .filter(each -> known.containsKey(Topic.of(each)))
+            .collect(Collectors.toCollection(ArrayList::new));
     now.forEach(
         (topic, group) -> {
           List<Problem> before = known.getOrDefault(topic, List.of());
           if (group.size() > before.size()
               || toActOn(group) > toActOn(before)
               || !urgentCommands(before).containsAll(urgentCommands(group))) {
-            group.stream().filter(each -> !before.contains(each)).forEach(this::appeared);
+            for (Problem each : group) {
+              if (!before.contains(each)) {
+                appeared(before.isEmpty() ? withoutRepeatedFix(each, logged) : each);
+                logged.add(each);
+              }
+            }
           }
         });
     List<Topic> added = now.keySet().stream().filter(each -> !known.containsKey(each)).toList();
@@ -80,6 +90,26 @@ public final class ProblemLog {
 
   private static long toActOn(List<Problem> group) {
     return group.stream().filter(each -> !each.remedy().waits()).count();
+  }
+
+  /** One run resolves the problems of all columns of a keyset, so the log asks for it once. */
+  private static Problem withoutRepeatedFix(Problem problem, List<Problem> logged) {
+    Remedy fix = problem.remedy();
+    if ((problem.severity() != Severity.INFO && !UnguardedRows.areReportedBy(problem))
+        || (fix.commands().isEmpty() && fix.requests().isEmpty())) {
+      return problem;
+    }
+    return logged.stream()
+        .filter(it -> Objects.equals(it.subject(), problem.subject()))
+        .filter(it -> fix.text().isEmpty() || fix.text().equals(it.remedy().text()))
+        .filter(it -> it.remedy().commands().equals(fix.commands()))
+        .filter(it -> it.remedy().requests().equals(fix.requests()))
+        .findFirst()
+        .map(
+            it ->
+                problem.loggedWith(
+                    Text.of("The fix for %s above covers this too.", it.kind().name())))
+        .orElse(problem);
   }
 
   private void appeared(Problem problem) {

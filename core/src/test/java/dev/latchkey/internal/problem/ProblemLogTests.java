@@ -31,6 +31,22 @@ class ProblemLogTests {
   }
 
   @Test
+  void asksOnceForTheRunOfEachKeyset() {
+    Problem left =
+        ProblemKind.info("plaintext-left").of("plaintext is left").send(Request.reencrypt());
+    Problem email = UnguardedRows.of("rows of email").about(Subject.keyset("a"));
+    Problem phone = UnguardedRows.of("rows of phone").about(Subject.keyset("a"));
+
+    log.update(List.of(email, phone));
+    log.update(
+        List.of(email, phone, left.about(Subject.keyset("a")), left.about(Subject.keyset("b"))));
+
+    assertThat(events)
+        .map(it -> it.getArgumentArray()[2].toString().contains("reencrypt"))
+        .containsExactly(true, false, false, true);
+  }
+
+  @Test
   void logsEachNewCommandOfACriticalProblem() {
     for (String command : List.of("rm a", "rm a", "rm b")) {
       log.update(List.of(FULL.of("The disk is full").run(List.of(command))));

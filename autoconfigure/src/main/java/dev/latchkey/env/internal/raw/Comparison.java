@@ -1,15 +1,23 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.internal.Printable;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * How a property would change without the value that hides its reference. Contains no value.
  *
  * @param hiddenBy the origin of that value
+ * @param variable the name of the environment variable with that value, or else its origin
  */
 public record Comparison(
-    String property, String reference, String hiddenBy, Result result, String advice) {
+    String property,
+    String reference,
+    String hiddenBy,
+    String variable,
+    Result result,
+    String advice) {
 
   /** The outcome of a comparison. */
   public enum Result {
@@ -21,6 +29,20 @@ public record Comparison(
     public String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
+  }
+
+  /** One line for all comparisons that are equal; empty if none is. */
+  public static Optional<String> textOfEqual(List<Comparison> all) {
+    return all.stream()
+        .filter(each -> each.result == Result.EQUAL)
+        .map(Comparison::variable)
+        .distinct()
+        .reduce((first, second) -> first + ", " + second)
+        .map(
+            names ->
+                Printable.name(
+                    "Comparison: equal for %s. Each hides a reference to the same value. Unless something else needs it, remove it from this application, and keep a copy for rollbacks"
+                        .formatted(names)));
   }
 
   /** The line for the log. */

@@ -142,6 +142,7 @@ public final class HiddenProperty {
         name,
         gained.get(0).toString(),
         hiding.origin().toString(),
+        hiding.label(),
         isEqual ? Result.EQUAL : Result.DIFFERS,
         isEqual
             ? "Unless something else needs that value, remove it from this application, and keep a copy for rollbacks"
@@ -190,6 +191,7 @@ public final class HiddenProperty {
   }
 
   private Comparison result(Result result, String advice) {
-    return new Comparison(name, reference, hiding.origin().toString(), result, advice);
+    return new Comparison(
+        name, reference, hiding.origin().toString(), hiding.label(), result, advice);
   }
 }

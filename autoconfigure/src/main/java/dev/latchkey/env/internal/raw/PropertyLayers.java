@@ -234,6 +234,11 @@ final class PropertyLayers {
           && (variable().isPresent() || relaxed(name).equals(relaxed(other.name)));
     }
 
+    /** The name of its variable, or else its name and its origin. */
+    String label() {
+      return variable().orElseGet(() -> "%s (%s)".formatted(name, origin));
+    }
+
     boolean repeats(Value variable) {
       return layer.repeats() && text.equals(variable.text) && name.equals(variable.name);
     }

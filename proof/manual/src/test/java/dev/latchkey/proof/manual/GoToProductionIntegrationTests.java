@@ -179,6 +179,7 @@ class GoToProductionIntegrationTests {
     JdbcClient database = JdbcClient.create(database(profile));
 
     RestClient application = server.serve("java -jar shop.jar");
+    assertThat(server.log()).containsOnlyOnce("action=reencrypt");
     for (String line : section.first("sh").lines().toList()) {
       guide.printed.append(server.type(line.replace("/mnt/backups", backups.toString()), 0));
     }
@@ -206,7 +207,10 @@ class GoToProductionIntegrationTests {
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(
-              () -> assertThat(server.log()).containsPattern(each + ".*Comparison: equal"));
+              () ->
+                  assertThat(server.log())
+                      .containsOnlyOnce("Comparison: equal")
+                      .containsPattern("Comparison: equal.* " + each));
       server.variables.remove(each);
     }
     assertThat(server.log()).doesNotContain(ExistingProject.PASSWORD, ExistingProject.TOKEN_SECRET);

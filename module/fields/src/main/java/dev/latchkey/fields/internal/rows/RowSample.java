@@ -103,14 +103,17 @@ public final class RowSample {
     }
     AttributeColumn.Index index = column.index();
     if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
+      var keys = column.declared().keysets().get(0); // its run also fills the index
       logger.warn(
           "{} of {} sampled rows of {} have no blind index yet, so a unique"
-              + " constraint on the index does not see them. Run the application with"
-              + " --latchkey.action=reencrypt --latchkey.keyset={}",
+              + " constraint on the index does not see them{}",
           first.unindexed,
           first.read,
           column,
-          column.declared().keysets().get(0).keyset()); // its run also fills the index
+          keys.registry().problemsAreListed()
+              ? ""
+              : ". Run the application with --latchkey.action=reencrypt --latchkey.keyset="
+                  + keys.keyset());
     }
   }
 
