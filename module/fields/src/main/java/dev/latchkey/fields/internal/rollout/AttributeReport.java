@@ -13,7 +13,22 @@ import java.util.stream.Stream;
  * @param weight that of its heaviest finding
  * @param isCountable false if the column has only the numbers of its values
  */
-record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
+record AttributeReport(List<Line> lines, Weight weight, boolean isCountable) {
+
+  /** A text, and its {@linkplain Finding#remainder remainder}, both without the last full stop. */
+  record Line(String text, String remainder) {
+
+    Line(String text) {
+      this(text, text);
+    }
+
+    void printTo(Lines out) {
+      out.detail("  %s.", Lines.inOneLine(text));
+      if (!remainder.isEmpty()) {
+        out.summary().add("  %s.".formatted(Lines.inOneLine(remainder)));
+      }
+    }
+  }
 
   /** The findings for a column, followed by those for the attribute and its repositories. */
   static AttributeReport of(
@@ -21,10 +36,9 @@ record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
     List<String> methods = attribute.refusedMethods();
     AttributeDescription.Review mapping = attribute.review();
     return new AttributeReport(
-        Stream.of(
-                findings.stream().map(Finding::text).distinct(), mapping.lines(), methods.stream())
-            .flatMap(each -> each)
-            .map(each -> Lines.inOneLine(each) + ".")
+        Stream.concat(
+                findings.stream().map(it -> new Line(it.text(), it.remainder())).distinct(),
+                Stream.concat(mapping.lines(), methods.stream()).map(Line::new))
             .toList(),
         findings.stream()
             .map(Finding::weight)
@@ -36,9 +50,10 @@ record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
 
   /** The report for an attribute whose column the command cannot locate. */
   static AttributeReport withoutColumn(AttributeDescription attribute) {
-    List<String> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
+    List<Line> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
     lines.add(
-        "Its column was not examined. Start the application with logging.level.dev.latchkey.tables=debug for its findings and statements.");
+        new Line(
+            "Its column was not examined. Start the application with logging.level.dev.latchkey.tables=debug for its findings and statements"));
     return new AttributeReport(lines, Weight.PROBLEM, true);
   }
 

@@ -41,7 +41,7 @@ final class FreeSpace {
         .map(size -> size * 4 / 3 + added) // Base64 takes a third more
         .map(
             copy ->
-                "Free space for %s, roughly: %s for the run, another %s for step 6, and up to %s for the database's log."
+                "Free space for %s, roughly: %s for the run, %s for cleanup, %s for logs."
                     .formatted(
                         table,
                         rounded(runs * copy),

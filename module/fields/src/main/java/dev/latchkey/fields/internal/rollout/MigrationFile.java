@@ -26,8 +26,7 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
   public String purpose() {
     String when = heading.replaceFirst("^\\d\\. ", "").replaceFirst("^Run these", "Run it");
     return switch (id) {
-      case "pause" ->
-          "the migration that prepares the tables for encryption. Scale the application to zero before it runs.";
+      case "pause" -> "the migration that prepares the tables for encryption.";
       case "now" -> "the migration that corrects the tables. " + when;
       case "back" -> "the migration for the way back. " + when;
       default -> "the migration of step %s. %s".formatted(id, when);

@@ -76,6 +76,10 @@ record Pause(
     }
   }
 
+  boolean createsStore() {
+    return migration.script().effects().contains(NEW_STORE);
+  }
+
   boolean isHeldBack() {
     return tables.stream().anyMatch(TablePlan::hasObstacle);
   }

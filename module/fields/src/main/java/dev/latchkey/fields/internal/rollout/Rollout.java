@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -48,12 +49,14 @@ public final class Rollout {
    * @param hasWork whether it found rows to rewrite
    * @param next the statements that can run now; null if there are none
    * @param properties those that the configuration lacks for a pause, in order
+   * @param summary replaces the report once {@code next} is saved; empty unless that is a pause's
    */
   public record Outcome(
       boolean isDone,
       boolean hasWork,
       @Nullable MigrationFile next,
-      Map<String, String> properties) {}
+      Map<String, String> properties,
+      List<String> summary) {}
 
   private final List<AttributeDescription> attributes;
   private final DataSource database;
@@ -85,7 +88,7 @@ public final class Rollout {
     this.plan =
         new RolloutPlan(
             options.concurrently, options.withPause, List.of(environment.getActiveProfiles()));
-    this.out = new Lines(lines);
+    this.out = new Lines(lines, new ArrayList<>());
   }
 
   /** Gives the quoted names of attributes the quotes of their database, as Hibernate does. */
@@ -120,11 +123,18 @@ public final class Rollout {
             .process(attributes, plan);
     Pause pause =
         options.withPause ? Pause.of(plan.all().toList(), ofStore, database, environment) : null;
+    MigrationFile next = print(plan.encrypting(pause));
     return new Outcome(
         isDone && ofStore.isEmpty(),
         positions.stream().anyMatch(each -> each.counts().plain() > 0),
-        print(plan.encrypting(pause)),
-        pause == null ? Map.of() : pause.properties(attributes, this::hasModeProperty));
+        next,
+        pause == null ? Map.of() : pause.properties(attributes, this::hasModeProperty),
+        pause != null && pause.migration().equals(next)
+            ? Stream.concat(
+                    out.summary().stream(),
+                    new PauseSummary(plan, pause).lines(this::hasModeProperty))
+                .toList()
+            : List.of());
   }
 
   /** Takes the way back, for the columns that are in {@link Plaintext#WRITE}. */
@@ -248,25 +258,27 @@ public final class Rollout {
       if (options.apply) {
         throw ex;
       }
-      out.line(
+      out.detail(
           "Counting without keyset %s, which only --apply needs. This is normal if the keyset is new (%s)",
           keyset, String.valueOf(ex.getMessage()));
       if (keysets.needsPolicy()) {
-        out.line("  If the keyset is new, write the application's policy again before you deploy.");
+        out.detail(
+            "  If the keyset is new, write the application's policy again before you deploy.");
+        out.summary().add("Write Vault's policy again for keyset %s.".formatted(keyset));
       }
       return Optional.empty();
     }
   }
 
   private Outcome conclude(boolean isDone, boolean hasWork, Instructions steps) {
-    return new Outcome(isDone, hasWork, print(steps), Map.of());
+    return new Outcome(isDone, hasWork, print(steps), Map.of(), List.of());
   }
 
   /** Returns the statements that can run now. */
   private @Nullable MigrationFile print(Instructions steps) {
     if (!steps.lines().isEmpty()) {
-      out.line("%nThe steps, with their statements:%n");
-      steps.lines().forEach(each -> out.line("  %s", each));
+      out.detail("%nThe steps, with their statements:%n");
+      steps.lines().forEach(each -> out.detail("  %s", each));
     }
     return steps.next();
   }

@@ -43,14 +43,20 @@ final class RolloutPlan {
 
   /** The command with which the application rewrites all data of a keyset. */
   String request(String keyset, boolean decrypts) {
-    return "java -jar app.jar%s --latchkey.action=%s --latchkey.keyset=%s%s"
+    return "%s --latchkey.keyset=%s%s"
+        .formatted(
+            action(decrypts ? "decrypt" : "reencrypt"),
+            keyset,
+            decrypts ? " --latchkey.force=true" : "");
+  }
+
+  String action(String name) {
+    return "java -jar app.jar%s --latchkey.action=%s"
         .formatted(
             profiles.isEmpty()
                 ? ""
                 : Shell.command(" --spring.profiles.active=%s", String.join(",", profiles)),
-            decrypts ? "decrypt" : "reencrypt",
-            keyset,
-            decrypts ? " --latchkey.force=true" : "");
+            name);
   }
 
   /** Takes null for the steps without a pause. */
@@ -108,7 +114,7 @@ final class RolloutPlan {
         .flatMap(each -> each);
   }
 
-  private static String toAccept(Position column, @Nullable Pause pause) {
+  static String toAccept(Position column, @Nullable Pause pause) {
     return pause == null || column.mode() != Plaintext.REFUSE || pause.prepares(column)
         ? "Set %s=accept".formatted(column.property())
         : "%s may already be encrypted, so it keeps its mode. If it has genuine plaintext, set %s to accept."
@@ -191,16 +197,18 @@ final class RolloutPlan {
 
   /** The warning for the first step that lets the application take stored text for values. */
   private Stream<String> ofOtherCode(Stage stage) {
-    boolean isDue =
-        !hasNamedOtherCode
-            && before(stage)
-                .filter(each -> !each.isEncrypting() && each.counts().plain() > 0)
-                .anyMatch(each -> each.attribute().encryption().converter() == null);
+    boolean isDue = !hasNamedOtherCode && takesTextForValues(stage);
     hasNamedOtherCode |= isDue;
     return isDue
         ? Stream.of(
             "If other code has encrypted these rows, first name it in @Formerly(converter = ...). Otherwise its ciphertexts become the values.")
         : Stream.empty();
+  }
+
+  boolean takesTextForValues(Stage stage) {
+    return before(stage)
+        .filter(each -> !each.isEncrypting() && each.counts().plain() > 0)
+        .anyMatch(each -> each.attribute().encryption().converter() == null);
   }
 
   private Stream<String> ifAny(Predicate<TablePlan> condition, String line) {
@@ -211,7 +219,7 @@ final class RolloutPlan {
     return "Once no older instance runs, %s: %s".formatted(task, request(keyset, false));
   }
 
-  private static String toRefuse(Position column) {
+  static String toRefuse(Position column) {
     return column.attribute().encryption().plaintext() == Plaintext.REFUSE
         ? "Remove " + column.property()
         : "Remove %s, and plaintext from the annotation of %s"
@@ -222,13 +230,16 @@ final class RolloutPlan {
    * The catalog does not show whether a table was rewritten. While others are on their way, a
    * finished table is left alone.
    */
-  private void cleanUp() {
+  List<Change> rewrites() {
     Stage last = isLeft(Stage.REFUSE) ? Stage.REFUSE : Stage.CLEAN_UP;
-    List<Change> rewrites =
-        all()
-            .filter(each -> each.before(last).findAny().isPresent())
-            .flatMap(each -> each.rewrites().stream())
-            .toList();
+    return all()
+        .filter(each -> each.before(last).findAny().isPresent())
+        .flatMap(each -> each.rewrites().stream())
+        .toList();
+  }
+
+  private void cleanUp() {
+    List<Change> rewrites = rewrites();
     if (!rewrites.isEmpty()) {
       steps.script(
           Stage.CLEAN_UP.heading(),
@@ -311,7 +322,7 @@ final class RolloutPlan {
     return before(stage).findAny().isPresent();
   }
 
-  private Stream<Position> before(Stage stage) {
+  Stream<Position> before(Stage stage) {
     return all().flatMap(each -> each.before(stage));
   }
 

@@ -229,10 +229,11 @@ final class TableReports {
     if (rows.count() > 0) {
       findings.add(
           Finding.of(
-              needs,
-              Weight.BLOCKS,
-              "%s will not fit into the column as it is: %s"
-                  .formatted(rows(rows.count()), named(rows.ids(), rows.count()))));
+                  needs,
+                  Weight.BLOCKS,
+                  "%s will not fit into the column as it is: %s"
+                      .formatted(rows(rows.count()), named(rows.ids(), rows.count())))
+              .settledByPause());
     }
     return needs.withRoomFor(rows.bytes());
   }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param changes those that correct it; empty if that needs a decision
  * @param isObstacle whether a person must act before the statements of its step can run
  * @param isOfNextColumn whether only the rotation of an index needs it, and not the encryption
+ * @param remainder what is left to know once the migration of a pause is saved; may be empty
  */
 public record Finding(
     ColumnNeeds column,
@@ -19,7 +20,8 @@ public record Finding(
     Step step,
     List<Change> changes,
     boolean isObstacle,
-    boolean isOfNextColumn) {
+    boolean isOfNextColumn,
+    String remainder) {
 
   /** The severity of a finding. Each weight includes the consequences of those before it. */
   public enum Weight {
@@ -43,7 +45,7 @@ public record Finding(
 
   /** A finding without statements. */
   public static Finding of(ColumnNeeds column, Weight weight, String text) {
-    return new Finding(column, weight, text, Step.CONSTRAIN, List.of(), false, false);
+    return new Finding(column, weight, text, Step.CONSTRAIN, List.of(), false, false, text);
   }
 
   /** Something that a person must remove before the statements of a step can run. */
@@ -55,7 +57,8 @@ public record Finding(
         step,
         List.of(),
         true,
-        false);
+        false,
+        text);
   }
 
   /** What is wrong, in one sentence without its full stop. */
@@ -69,11 +72,21 @@ public record Finding(
   }
 
   public Finding correctedIn(Step due, List<Change> corrections) {
-    return new Finding(column, weight, text, due, corrections, false, isOfNextColumn);
+    return new Finding(column, weight, text, due, corrections, false, isOfNextColumn, remainder);
   }
 
   public Finding ofNextColumn() {
-    return new Finding(column, weight, text, step, changes, isObstacle, true);
+    return new Finding(column, weight, text, step, changes, isObstacle, true, remainder);
+  }
+
+  /** This finding with another {@link #remainder} than its whole text. */
+  public Finding leaving(String rest) {
+    return new Finding(column, weight, text, step, changes, isObstacle, isOfNextColumn, rest);
+  }
+
+  /** This finding without a {@link #remainder}. */
+  public Finding settledByPause() {
+    return leaving("");
   }
 
   /** This finding with the statement that drops its cause. */

@@ -81,6 +81,7 @@ final class IndexRotationRules {
                   Weight.FATAL,
                   "Column %s.%s is missing: it is the next column of the blind index of %s"
                       .formatted(needs.table(), column.nextName(), needs.attribute()))
+              .settledByPause()
               .ofNextColumn()
               .correctedIn(
                   Step.PREPARE,

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  */
 final class KeyRules {
 
+  /** Ends the finding of a key that moves without a further consequence. */
+  private static final String NO_DIFFERENCE = ". The key keeps its name";
+
   /** A shorter prefix has too little of the random part of a ciphertext to keep rows apart. */
   private static final int SHORTEST_PREFIX = 32;
 
@@ -185,7 +188,7 @@ final class KeyRules {
     } else {
       changes.addAll(ddl.replace(key, moved, names.temporary(moved)));
       changes.addAll(retire(key, values));
-      text += ". The key keeps its name";
+      text += NO_DIFFERENCE;
       for (TableIndex copy : existing) {
         if (copy.state() == State.REPLACEABLE
             && KeyMeaning.of(copy).comparesLike(KeyMeaning.of(moved))) {
@@ -346,12 +349,13 @@ final class KeyRules {
   private void require(TableIndex key, List<Column> values, String text, List<Change> changes) {
     created.add(key);
     for (Column column : values) {
-      table.add(
+      Finding finding =
           Finding.of(
                   column.needs(),
                   isEarly(values) ? Weight.FATAL : Weight.BLOCKS,
                   text + (isEarly(values) ? "" : fillFirst(values)))
-              .correctedIn(Step.CONSTRAIN, changes));
+              .correctedIn(Step.CONSTRAIN, changes);
+      table.add(text.endsWith(NO_DIFFERENCE) ? finding.settledByPause() : finding);
     }
   }
 

@@ -36,6 +36,7 @@ record SearchRules(Examination table, IndexNames names) {
                   Weight.FATAL,
                   "Column %s.%s is missing: it stores the blind index of %s"
                       .formatted(needs.table(), index, needs.attribute()))
+              .settledByPause()
               .correctedIn(Step.PREPARE, changes));
     } else if (support(column.name()) > support(index.name())) {
       table.add(
@@ -44,6 +45,7 @@ record SearchRules(Examination table, IndexNames names) {
                   Weight.PROBLEM,
                   "Column %s.%s leads no database index, so a search for %s reads the whole table"
                       .formatted(needs.table(), index, needs.attribute()))
+              .settledByPause()
               .correctedIn(Step.PREPARE, table.ddl().create(names.named(lookup))));
     }
   }

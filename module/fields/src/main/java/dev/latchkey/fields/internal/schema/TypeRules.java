@@ -171,7 +171,9 @@ final class TypeRules {
           column.failing(),
           "has room for %s %s, too few for".formatted(shape.room(), needs.form().unit()));
     } else if (shape.room() < needs.requiredSize() || shape.kind() == Kind.PADDED_BYTES) {
-      reasons.add(Finding.of(needs, Weight.PROBLEM, roomOf(column) + ". Other values are refused"));
+      reasons.add(
+          Finding.of(needs, Weight.PROBLEM, roomOf(column) + ". Other values are refused")
+              .settledByPause());
     }
   }
 
@@ -190,7 +192,8 @@ final class TypeRules {
           ". If %s is stored as bytes, also annotate it with @JdbcTypeCode(SqlTypes.VARBINARY)"
               .formatted(needs.attribute());
     }
-    reasons.add(Finding.of(needs, weight, text));
+    Finding finding = Finding.of(needs, weight, text);
+    reasons.add(finding.details().isEmpty() ? finding.settledByPause() : finding);
   }
 
   private void judgeIndex(Column column, ColumnDefinition index) {
@@ -240,21 +243,27 @@ final class TypeRules {
     }
     if (!type.isWidening() || largeObjects.contains(needs)) {
       table.add(
-          column,
-          Weight.NOTE,
-          "The running version may fail on a column whose type has changed. Pause it, or"
-              + " use a second column");
+          Finding.of(
+                  needs,
+                  Weight.NOTE,
+                  "The running version may fail on a column whose type has changed. Pause it, or"
+                      + " use a second column")
+              .settledByPause());
     } else if (type.size() > room && !needs.isEncrypting()) {
       table.add(
-          column,
-          Weight.NOTE,
-          ("After step 1, the column no longer rejects values longer than %s, and has room"
-                  + " for at least %s bytes of plaintext")
-              .formatted(room, needs.plaintextIn(type.size())));
+          Finding.of(
+                  needs,
+                  Weight.NOTE,
+                  ("After step 1, the column no longer rejects values longer than %s, and has room"
+                          + " for at least %s bytes of plaintext")
+                      .formatted(room, needs.plaintextIn(type.size())))
+              .leaving("The column will accept values longer than " + room));
       table.add(
-          column,
-          Weight.NOTE,
-          "The new size follows from the length in the mapping, which only @Size enforces. If the values are always shorter, declare their length");
+          Finding.of(
+                  needs,
+                  Weight.NOTE,
+                  "The new size follows from the length in the mapping, which only @Size enforces. If the values are always shorter, declare their length")
+              .settledByPause());
     }
     judgeScale(column);
     judgeSeconds(column);

@@ -1,0 +1,81 @@
+package dev.latchkey.fields.internal.rollout;
+
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.sql.internal.ddl.Ddl;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What is left to do once the migration of a pause is saved. */
+record PauseSummary(RolloutPlan plan, Pause pause) {
+
+  /**
+   * The risks that no column's report has, and the steps.
+   *
+   * @param hasModeProperty whether a property already sets the mode of an attribute
+   */
+  Stream<String> lines(Predicate<AttributeDescription> hasModeProperty) {
+    List<String> lines = new ArrayList<>(pause.space());
+    if (pause.createsStore()) {
+      lines.add(
+          "The migration creates the keysets' table. If one has existed, restore it instead.");
+    }
+    if (plan.takesTextForValues(Stage.ENCRYPT)) {
+      lines.add("If other code has encrypted these rows, declare @Formerly(converter).");
+    }
+    plan.before(Stage.ENCRYPT)
+        .filter(each -> each.mode() != Plaintext.ACCEPT)
+        .filter(each -> !pause.prepares(each) || hasModeProperty.test(each.attribute()))
+        .forEach(each -> lines.add(RolloutPlan.toAccept(each, pause)));
+    lines.add("");
+    lines.add(
+        "Next, read the migration's comments, and test your queries: startup logs each failing @Query.");
+    lines.add("Scale to zero, turn off automatic rollbacks, dump the database, and deploy.");
+    step(
+        "Back up the keys:",
+        Stream.of(plan.action("backup") + " --latchkey.output=DIRECTORY"),
+        lines);
+    step(
+        "Encrypt the rows%s:".formatted(pausedWrites()),
+        keysets().map(each -> plan.request(each, false)),
+        lines);
+    step(
+        "Erase the old plaintext, outside a transaction (locks the table):",
+        Ddl.statements(plan.rewrites()).stream().map(each -> each + ";"),
+        lines);
+    step("Later:", plan.before(Stage.REFUSE).map(RolloutPlan::toRefuse), lines);
+    step(
+        "Optional, once every environment refuses plaintext, and needs no way back:",
+        plan.all().flatMap(each -> each.leftovers().statements().stream()).map(each -> each + ";"),
+        lines);
+    return lines.stream().map(Lines::inOneLine);
+  }
+
+  private Stream<String> keysets() {
+    return Stream.concat(
+        plan.all().flatMap(TablePlan::alteredIndexes).map(each -> each.keyset()),
+        plan.before(Stage.ENCRYPT).map(each -> each.attribute().keyset()));
+  }
+
+  private String pausedWrites() {
+    return plan.all().flatMap(TablePlan::alteredIndexes).findAny().isPresent()
+        ? ". Keep all writes paused until success"
+        : plan.all()
+            .flatMap(TablePlan::uniqueAfterRun)
+            .map(each -> each.attribute().toString())
+            .reduce((first, second) -> first + ", " + second)
+            .map(". Keep writes to %s paused until success"::formatted)
+            .orElse("");
+  }
+
+  /** Adds nothing if the step has no command. */
+  private static void step(String heading, Stream<String> commands, List<String> lines) {
+    List<String> indented = commands.distinct().map("    "::concat).toList();
+    if (!indented.isEmpty()) {
+      lines.add(heading);
+      lines.addAll(indented);
+    }
+  }
+}
