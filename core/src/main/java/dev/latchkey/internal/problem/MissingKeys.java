@@ -12,6 +12,10 @@ public final class MissingKeys {
   /** Why a value does not decrypt. A run stores this text with each such row. */
   public static final String REASON = "it needs a key that is missing from the keyset";
 
+  /** A cause that no backup resolves, as a sentence without its period. */
+  public static final String OTHER_APPLICATION =
+      "If another application writes this column with its own keys, see Latchkey's docs/start/several-applications.md";
+
   private static final String MANUAL = "Latchkey's docs/stores/moving.md";
 
   /** How to get the keys back, and keep those that new rows need. */
@@ -19,13 +23,17 @@ public final class MissingKeys {
       Remedy.act(
               Text.of(
                   "Stop writes, and keep these rows as they are: usually only their keys are missing, as after a move or a restore."
+                      + " "
+                      + OTHER_APPLICATION
+                      + "."
                       + " Check that this store is reachable and belongs to this database."
                       + " The keys may be in a backup file, in the previous store, or in the dump's table latchkey_keysets."
                       + " Without a backup file, load the dump into a scratch database, and run the action `backup` there, with a copy of the application."
                       + " Merge the file's keys with the new ones: `latchkey backup recover FILE --private-key KEY --profiles PROFILE --force --apply`."
                       + " Then follow the status, and resolve duplicates: see %s."
                       + " If an instance reports a frozen keyset, do not restart it, but %s to it.",
-                  MANUAL, Request.restore()))
+                  MANUAL,
+                  Request.restore()))
           .risking(
               "Never overwrite latchkey_keysets or any other store with an older copy: you would lose all newer keys, and their rows.");
 

@@ -7,6 +7,7 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.check.internal.RequiredLibrary;
 import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
+import dev.latchkey.command.encryptcolumn.internal.SiblingColumns;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.MissingProviders;
@@ -113,6 +114,7 @@ final class CheckCommand implements Callable<Integer> {
         new HiddenReferences(environment)
             .describe(path -> fieldsOfPaths.getOrDefault(path, Set.of()));
     warnings.addAll(project.sharedKeysets(environment));
+    warnings.addAll(SiblingColumns.warnings(project));
     warnings.addAll(hidden);
     Build.in(project.directory())
         .howToPackage(it -> Environments.text(it, Environments.onlyFiles(environment)), List.of())
@@ -313,7 +315,7 @@ final class CheckCommand implements Callable<Integer> {
     return project
         .advice()
         .forVaultAmong(ConfiguredPolicies.in(environment).getOrDefault("application", ""))
-        .writePolicy(PolicyName.recordedIn(environment).orElse("NAME"), namespace);
+        .writePolicy(PolicyName.recordedIn(environment, project).orElse("NAME"), namespace);
   }
 
   private void check(String subject, Supplier<String> probe) {

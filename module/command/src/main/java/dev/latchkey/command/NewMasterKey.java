@@ -8,14 +8,19 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectSealedFile;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.Sibling;
+import dev.latchkey.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
+import dev.latchkey.sealed.internal.MasterKeys;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedFileWriter;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -31,7 +36,7 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
     Path target = outsideProject();
-    MasterKey key = MasterKey.generate();
+    MasterKey key = ofSibling(target).orElseGet(MasterKey::generate);
     if (SecretStore.sealed.isNamedIn(environment)) {
       ProjectSealedFile sealed = project.sealed(environment);
       prepare(sealed);
@@ -64,7 +69,8 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     ProjectSealedFile sealed = project.sealed(environment);
     SealedSecrets old = sealed.open(project.advice());
     old.requireKey();
-    MasterKey key = MasterKey.generate();
+    MasterKey key =
+        ofSibling(target).filter(it -> !it.id().equals(old.keyId())).orElseGet(MasterKey::generate);
     SealedFile rekeyed =
         SealedFileWriter.update(
             sealed.file(),
@@ -74,6 +80,12 @@ record NewMasterKey(Project project, Console console, String keyFile) {
               return next;
             });
     console.line("The %s now needs this key. Next:", sealed.description());
+    siblingsWith(old.keyId())
+        .forEach(
+            each ->
+                console.line(
+                    "- Repeat this command in %s, which has the same master key, and take each step for both.",
+                    each));
     console.line("- Give the servers both keys: first %s, then %s.", key.id(), old.keyId());
     console.line("- Commit the file, and deploy.");
     if (wrapsKeysets(environment)) {
@@ -116,7 +128,33 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     }
   }
 
+  /** The key in an existing file, if another application of the build has already got it. */
+  private Optional<MasterKey> ofSibling(Path file) throws IOException {
+    try {
+      return Files.isRegularFile(file)
+          ? MasterKeys.parse(TextFiles.read(file, "The key file " + file), "the file " + file)
+              .first()
+              .filter(key -> !siblingsWith(key.id()).isEmpty())
+          : Optional.empty();
+    } catch (LatchkeyException ex) {
+      return Optional.empty(); // saving a new key then refuses to replace the file
+    }
+  }
+
+  /** The applications with the same owner whose sealed file is for a key. */
+  private List<Sibling> siblingsWith(String keyId) {
+    String owner = Sibling.ownerIn(project.environment());
+    return Sibling.of(project).stream()
+        .filter(each -> each.owner().equals(owner))
+        .filter(each -> each.sealedFile().filter(it -> it.keyId().equals(keyId)).isPresent())
+        .toList();
+  }
+
   private void save(MasterKey key, Path target) {
+    if (!siblingsWith(key.id()).isEmpty()) {
+      console.line("Using the shared master key %s in %s.", key.id(), target);
+      return;
+    }
     key.save(target);
     console.line("Wrote the master key %s to %s.", key.id(), target);
     console.line("Save it in a password manager. If it is lost, only a backup recovers your data.");

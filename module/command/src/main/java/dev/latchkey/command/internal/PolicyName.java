@@ -3,7 +3,6 @@ package dev.latchkey.command.internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -15,9 +14,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 public record PolicyName(String application) {
 
-  /** The properties in which {@code init} records the name. */
-  private static final List<String> RECORDED =
-      List.of("latchkey.owner", "latchkey.vault.app-role.role-id");
+  private static final String OWNER = "latchkey.owner";
+  private static final String ROLE_ID = "latchkey.vault.app-role.role-id";
 
   /**
    * Takes the name of the application, or else of its directory.
@@ -36,19 +34,31 @@ public record PolicyName(String application) {
             .orElse("application"));
   }
 
-  /**
-   * Returns the name that one of the active profiles already has, or else a new name.
-   *
-   * @param properties gives the value of a property in the files, or an empty text
-   */
-  public String of(Selection selection, List<String> active, UnaryOperator<String> properties) {
-    return recorded(active, properties).orElseGet(() -> forNew(selection));
+  /** Returns the name that one of the active profiles already has. */
+  public static Optional<String> recordedIn(ConfigurableEnvironment environment, Project project) {
+    return recordedFor(List.of(environment.getActiveProfiles()), environment, project);
   }
 
-  /** Returns the name that one of the active profiles already has. */
-  public static Optional<String> recordedIn(ConfigurableEnvironment environment) {
+  /**
+   * Returns the name that one of some profiles already has. An application that has taken another
+   * one's owner must not replace that application's policy.
+   */
+  public static Optional<String> recordedFor(
+      List<String> profiles, ConfigurableEnvironment environment, Project project) {
     ConfigurableEnvironment files = Environments.onlyFiles(environment);
-    return recorded(List.of(files.getActiveProfiles()), each -> Environments.text(each, files));
+    String owner = Environments.text(OWNER, files);
+    String application = in(files, project.directory()).application().replace('.', '-');
+    Selection selection = new Selection(profiles, project.selection().platform());
+    boolean isTaken =
+        !owner.isEmpty()
+            && profiles.stream()
+                .noneMatch(it -> owner.equals(application + "-" + it.replace('.', '-')))
+            && Sibling.of(project).stream()
+                .anyMatch(it -> it.ask(selection, Sibling::ownerIn).equals(Optional.of(owner)));
+    return recorded(
+        profiles,
+        (isTaken ? Stream.of(ROLE_ID, "latchkey.vault.kubernetes.role") : Stream.of(OWNER, ROLE_ID))
+            .map(each -> Environments.text(each, files)));
   }
 
   /** Returns the name for profiles that are not set up. */
@@ -59,9 +69,8 @@ public record PolicyName(String application) {
   /**
    * An owner without the profile's name may be shared, and an ID of Vault's choice is not a name.
    */
-  private static Optional<String> recorded(List<String> active, UnaryOperator<String> properties) {
-    return RECORDED.stream()
-        .map(properties)
+  private static Optional<String> recorded(List<String> active, Stream<String> names) {
+    return names
         .filter(name -> name.matches("[\\w-]+"))
         .filter(name -> active.stream().anyMatch(it -> name.endsWith("-" + it.replace('.', '-'))))
         .findFirst();

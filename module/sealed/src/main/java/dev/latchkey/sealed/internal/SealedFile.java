@@ -47,6 +47,11 @@ public final class SealedFile {
     return parse(header(key) + "\n", location);
   }
 
+  /** A file for the same master key, without secrets. */
+  public SealedFile emptied() {
+    return parse(SealedFileParser.HEADER + " " + contents.header().key().base64() + "\n", location);
+  }
+
   /** Parses a file, and refuses it if any line is malformed, repeated, or for another key. */
   public static SealedFile parse(String text, String location) {
     return new SealedFile(text, location);

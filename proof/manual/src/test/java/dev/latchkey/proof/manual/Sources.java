@@ -31,7 +31,11 @@ final class Sources {
 
   /** Returns the directory of the classes. */
   static Path compile(Path project) throws IOException {
-    Path classes = Files.createDirectories(project.resolve("target/classes"));
+    return compile(project, "target/classes");
+  }
+
+  static Path compile(Path project, String output) throws IOException {
+    Path classes = Files.createDirectories(project.resolve(output));
     List<String> options =
         List.of(
             "-proc:none",

@@ -14,6 +14,7 @@ import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
@@ -84,8 +85,35 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       description = "Prints the statements that remove the next column of a blind index.")
   private @Nullable String removed;
 
+  /** The report, while it is open whether the summary of a saved pause replaces it. */
+  private final List<String> heldBack = new ArrayList<>();
+
   @Override
   public Integer call() throws IOException {
+    try {
+      return run();
+    } finally {
+      printHeldBack();
+    }
+  }
+
+  private boolean maySummarize() {
+    return withPause && migration != null && !apply;
+  }
+
+  private void report(String line) {
+    heldBack.add(line);
+    if (!maySummarize()) {
+      printHeldBack();
+    }
+  }
+
+  private void printHeldBack() {
+    heldBack.forEach(each -> console.line("%s", each));
+    heldBack.clear();
+  }
+
+  private int run() throws IOException {
     if (removed != null && (apply || decrypt)) {
       throw new LatchkeyException(
           "--remove-next-column cannot be combined with --apply or --decrypt",
@@ -131,7 +159,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   backend == null ? null : new StoredKeysets(environment, backend, database),
                   environment,
                   new Rollout.Options(apply, concurrently, withPause),
-                  line -> console.line("%s", line)),
+                  this::report),
               ofStore);
     } catch (SQLException ex) {
       throw new LatchkeyException(
@@ -139,6 +167,10 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           "Correct the cause and run the command again. Rows that were already rewritten"
               + " are not rolled back.",
           ex);
+    }
+    boolean summarizes = maySummarize() && !outcome.summary().isEmpty();
+    if (!summarizes) {
+      printHeldBack();
     }
     if (migration != null) {
       save(outcome.next(), migration, environment);
@@ -149,6 +181,12 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     if (!outcome.properties().isEmpty()) {
       new MissingProperties(outcome.properties(), console).handle(project, writeProperties);
     }
+    if (summarizes) {
+      heldBack.clear();
+      console.line("");
+      outcome.summary().forEach(each -> console.line("%s", each));
+    }
+    SiblingColumns.warnings(project).forEach(each -> console.line("%nWarning: %s", each));
     if (!outcome.isDone() && (decrypt || removed != null)) {
       console.line(
           "%nThe command exits with 1 until the work that it lists above is done%s.",
@@ -179,7 +217,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     if (decrypt) {
       return rollout.decrypt();
     }
-    console.line(
+    report(
         "The command cannot judge all JPQL, such as subqueries, nor queries that code builds. Start the application before you deploy: it logs each @Query that will fail.");
     return rollout.encrypt(ofStore);
   }
@@ -199,7 +237,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     console.line("%nSaved to %s: %s", file, next.purpose());
     if (hasH2Too(environment)) {
       console.line(
-          "%nH2 is among the dependencies, and cannot run this file. If H2 runs your migrations, as in tests, delete the file and run:%n%n    %s",
+          "%nIf H2 runs your migrations, as in tests, delete the file and run:%n%n    %s",
           project.advice().with("--with-h2").again());
     }
   }

@@ -92,15 +92,11 @@ record H2Migration(
       requireNew(withVersionOf(file, directory));
     }
     saveBoth(migration, layout.file(), layout.ofH2());
-    if (!layout.file().equals(file)) {
-      console.line(
-          "Each database has its own directory, outside of those that Flyway scans for all.");
-    }
+
     String location = layout.location();
     if (location != null) {
       addLocation(location, settings, locations);
-      console.line(
-          "%nIf a build plugin, Flyway's command or your own code configures Flyway, it ignores Spring Boot's properties. Add the directory for its database to its locations:%n");
+      console.line("%nUnless Spring Boot configures Flyway, add its database's location:%n");
       for (String each : List.of(vendor, "h2")) {
         console.line("    filesystem:%s", shown(locations.path(location, each)).replace('\\', '/'));
       }

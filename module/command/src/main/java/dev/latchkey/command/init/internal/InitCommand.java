@@ -94,9 +94,17 @@ public final class InitCommand implements Callable<Integer> {
         Build.in(project.directory())
             .expandedFiles()
             .explaining(() -> Profile.of(project, project.selection().profiles().get(0)));
+    SetUpSiblings siblings = SetUpSiblings.of(project, profile);
     Setup setup =
-        new Setup(project, profile, project.usersPath(keyDirectory + "/").toAbsolutePath());
+        new Setup(
+            project,
+            profile,
+            siblings.joined().orElse(null),
+            project.usersPath(keyDirectory + "/").toAbsolutePath());
     boolean isSetUp = profile.owns(Profile.OWNER) && profile.namesStore();
+    if (!isSetUp) {
+      siblings.notice().ifPresent(each -> console.line("%s%n", Printable.text(each)));
+    }
     askForHistory(profile);
     if (usedBefore == Answer.no) {
       addStores(profile, setup);

@@ -58,9 +58,13 @@ final class MissingKeys {
           "Invalid --vault-ca: expected only certificates in " + source,
           "Name a PEM file with the certificate of the CA, and without a private key.");
     }
+    addText(resource, "a copy of " + source, text);
+  }
+
+  /** Adds a resource, in whose text each character is one byte. */
+  void addText(String resource, String content, String text) throws IOException {
     if (lacks(resource)) {
-      addResource(
-          resource, "a copy of " + source, file -> Files.writeString(file, text, ISO_8859_1));
+      addResource(resource, content, file -> Files.writeString(file, text, ISO_8859_1));
     }
   }
 

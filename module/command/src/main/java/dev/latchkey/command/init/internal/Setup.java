@@ -7,20 +7,26 @@ import static dev.latchkey.command.init.internal.Profile.STORE;
 import static dev.latchkey.command.init.internal.Profile.VAULT;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.KeysetPlace;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
+import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +39,20 @@ final class Setup {
 
   private final Project project;
   private final Profile profile;
+  private final Optional<Sibling> joined;
   private final Path keyDirectory;
   private final NewProperties properties;
   private final MissingKeys keys;
   private final List<String> ofLocalStores = new ArrayList<>();
   private final Map<String, String> added = new LinkedHashMap<>();
   private List<String> withoutStore = List.of();
+  private @Nullable String policy;
 
-  Setup(Project project, Profile profile, Path keyDirectory) {
+  /**
+   * @param joined the application whose store, master key and backup key the profile takes
+   */
+  Setup(Project project, Profile profile, @Nullable Sibling joined, Path keyDirectory) {
+    this.joined = Optional.ofNullable(joined);
     this.project = project;
     this.profile = profile;
     this.keyDirectory = keyDirectory;
@@ -54,8 +66,16 @@ final class Setup {
   }
 
   String policy() {
-    return PolicyName.in(profile.environment(), project.directory())
-        .of(new Selection(List.of(profile.name()), null), List.of(profile.name()), this::text);
+    if (policy == null) {
+      List<String> own = List.of(profile.name());
+      policy =
+          PolicyName.recordedFor(own, profile.environment(), project)
+              .orElseGet(
+                  () ->
+                      PolicyName.in(profile.environment(), project.directory())
+                          .forNew(new Selection(own, null)));
+    }
+    return added.getOrDefault(OWNER, policy);
   }
 
   Path masterKey() {
@@ -92,6 +112,7 @@ final class Setup {
     }
     add(OWNER, name());
     add(VAULT, address);
+    addPlaceOfJoined(VAULT);
     if (isForDevelopment(STORE)) {
       add(STORE, "vault");
     }
@@ -124,7 +145,11 @@ final class Setup {
     if (!keeps) {
       add(Login.METHOD, (chosen == null ? Login.approle : chosen).name());
     }
-    boolean isNew = !keeps || !profile.owns(OWNER) || !profile.has(VAULT);
+    boolean isNew =
+        !keeps
+            || !profile.owns(OWNER)
+            || !profile.has(VAULT)
+            || (joined.isPresent() && !profile.has(BACKUP));
     if (Login.kubernetes.is(text(Login.METHOD))) {
       if (isNew || !profile.has(Login.KUBERNETES_ROLE)) {
         addRole(Login.KUBERNETES_ROLE);
@@ -179,11 +204,33 @@ final class Setup {
     String resource = resource(".sealed");
     add(SEALED, "classpath:" + resource);
     if (text(SEALED).equals("classpath:" + resource)) {
-      keys.addSealedFile(resource, masterKey());
+      Optional<SealedFile> other = joined.flatMap(Sibling::sealedFile);
+      if (other.isPresent()) {
+        keys.addText(
+            resource,
+            "the sealed file, for the master key of " + joined.orElseThrow(),
+            other.get().emptied().text());
+      } else {
+        keys.addSealedFile(resource, masterKey());
+      }
+    }
+  }
+
+  /** Copies the settings of the store and the KMS, if both profiles have made the same choice. */
+  private void addPlaceOfJoined(String choice) throws IOException {
+    Sibling other = joined.filter(each -> !each.text(choice).isEmpty()).orElse(null);
+    if (other != null) {
+      for (String each : other.ask(KeysetPlace::of).orElse(Map.of()).keySet()) {
+        String value = other.text(each);
+        if (!value.isEmpty() && !each.equals(VAULT)) {
+          add(each, value);
+        }
+      }
     }
   }
 
   void addDatabaseStore() throws IOException {
+    addPlaceOfJoined(SEALED);
     if (!profile.has(STORE) || isForDevelopment(STORE)) {
       add(STORE, "jdbc");
     }
@@ -199,7 +246,16 @@ final class Setup {
     String resource = resource("-backup-key.json");
     if (!profile.has(BACKUP) || (isNew && text(BACKUP).equals("classpath:" + resource))) {
       add(BACKUP, "classpath:" + resource);
-      keys.addBackupKey(resource, offlineKey());
+      // a keyset records one backup, and its status asks for a new one if that has another key
+      Optional<Path> other = joined.flatMap(each -> each.resource(BACKUP));
+      if (other.isPresent()) {
+        keys.addText(
+            resource,
+            "the public backup key of " + joined.orElseThrow(),
+            Files.readString(other.get(), StandardCharsets.ISO_8859_1));
+      } else {
+        keys.addBackupKey(resource, offlineKey());
+      }
     }
   }
 
@@ -294,7 +350,7 @@ final class Setup {
   }
 
   private void add(String property, String value) throws IOException {
-    if (!profile.owns(property)) {
+    if (!profile.owns(property) && !adds(property)) {
       set(property, value);
     }
   }

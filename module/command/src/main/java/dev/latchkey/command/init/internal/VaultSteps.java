@@ -129,12 +129,14 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
   }
 
   private String namespace() {
-    return profile.has("latchkey.vault.namespace")
-        ? project.operatorNamespace(project.environment())
-        : "";
+    return has("latchkey.vault.namespace") ? project.operatorNamespace(project.environment()) : "";
   }
 
   private String mount(String property, String fallback) {
-    return profile.has(property) ? profile.text(property) : fallback;
+    return has(property) ? setup.text(property) : fallback;
+  }
+
+  private boolean has(String property) {
+    return profile.has(property) || setup.adds(property);
   }
 }

@@ -121,7 +121,7 @@ public final class NewPolicies {
     PolicyName names = names(environment);
     boolean isOneProfile = selection.profiles().size() == 1 && selection.platform() == null;
     return selection.equals(project.selection()) || isOneProfile
-        ? PolicyName.recordedIn(environment).orElseGet(() -> names.forNew(selection))
+        ? PolicyName.recordedIn(environment, project).orElseGet(() -> names.forNew(selection))
         : names.forNew(selection);
   }
 

@@ -239,6 +239,44 @@ class PauseIntegrationTests extends ClubProject {
   }
 
   @Test
+  void summarizesWhatTheSavedMigrationLeavesToDo() throws IOException {
+    createMembers();
+    compile(Club.Members.class);
+    jdbc.execute("alter table club_member alter email set default 'none'");
+
+    Run run = saveWithPause();
+
+    assertThat(run.code()).isOne();
+    assertThat(run.out())
+        .containsSubsequence(
+            "Saved to",
+            "email=accept",
+            "200 plain",
+            "has a default",
+            "will stop working",
+            "Scale to zero",
+            "action=backup",
+            "Keep writes",
+            "action=reencrypt",
+            "vacuum (full, analyze) club_member;")
+        .doesNotContain("alter table", "is missing", "admits duplicates");
+    assertThat(run.out().replaceAll(".*will stop working.*", "").strip().split("\\s+", -1))
+        .as("words besides the line for each repository method")
+        .hasSizeLessThanOrEqualTo(250);
+  }
+
+  @Test
+  void printsTheStatementsIfItCannotSaveThem() throws IOException {
+    createMembers();
+    saveWithPause();
+
+    Run again = saveWithPause();
+
+    assertThat(again.err()).contains("already exists");
+    assertThat(again.out()).contains("200 plain", "alter table");
+  }
+
+  @Test
   void pausesNoWritesWithoutAUniqueKey() throws IOException {
     createGuests();
 

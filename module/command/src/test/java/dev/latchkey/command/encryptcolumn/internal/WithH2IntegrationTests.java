@@ -67,6 +67,7 @@ class WithH2IntegrationTests extends ClubProject {
     assertThat(run.out())
         .contains("V2__encrypt.sql: the migration that prepares the tables for encryption.")
         .contains("It exits with 1 because the saved migration has not run yet.");
+    assertThat(run.out().strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(250);
     assertThat(project.resolve(SECOND)).doesNotExist();
     migrateBoth();
     assertRejectsOnlyEqualIndexes("email_index");

@@ -392,7 +392,8 @@ public record ValueCipher<T>(
         .orElse(
             ". Its key is unknown, as after a change of spring.application.name or of the store, a"
                 + " restore of the store from an older backup, or a test that saved it with keys in"
-                + " memory");
+                + " memory. "
+                + MissingKeys.OTHER_APPLICATION);
   }
 
   private boolean mayOpen(Context context, byte[] ciphertext) {

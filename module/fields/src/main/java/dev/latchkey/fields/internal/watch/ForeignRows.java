@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.internal.LostKeys;
+import dev.latchkey.internal.problem.MissingKeys;
 import dev.latchkey.key.live.internal.AbsentKeysets;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.DataSources;
@@ -241,6 +242,8 @@ final class ForeignRows {
             .formatted(keyset, rows),
         """
         The keyset was not created. %3$s
+
+        %4$s.
         If its keys are in another store, import them, for example \
         from the embedded store:
             latchkey.keysets.%1$s.import-from=file-store:.latchkey
@@ -248,6 +251,9 @@ final class ForeignRows {
         of the keyset. If these rows need not be %2$s, as in a copy of production, create new keys:
             latchkey.keysets.%1$s.create=despite-rows"""
             .formatted(
-                keyset, isIndex ? "found until they are re-encrypted" : "read", LostKeys.ADVICE));
+                keyset,
+                isIndex ? "found until they are re-encrypted" : "read",
+                LostKeys.ADVICE,
+                MissingKeys.OTHER_APPLICATION));
   }
 }

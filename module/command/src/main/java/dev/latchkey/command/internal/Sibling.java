@@ -1,0 +1,91 @@
+package dev.latchkey.command.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.file.MainClass;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.sealed.internal.SealedFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Another application of a project's build. A fault in its files never fails a command. */
+public record Sibling(Project project, Path directory) {
+
+  public static final String MANUAL = "Latchkey's docs/start/several-applications.md";
+
+  /** The modules with a main class, and those with a configuration that no other module uses. */
+  public static List<Sibling> of(Project project) {
+    ProjectLayout layout = new ProjectLayout(project.configurationNames());
+    try {
+      Map<Path, List<Path>> modules =
+          Build.modulesOfEach(new TreeSet<>(Build.in(project.directory()).allModules()));
+      return modules.keySet().stream()
+          .filter(each -> !each.equals(project.directory()))
+          .filter(each -> Files.isDirectory(each.resolve("src/main")))
+          .filter(
+              each ->
+                  (layout.hasConfiguration(each)
+                          && modules.values().stream().noneMatch(it -> it.contains(each)))
+                      || MainClass.isIn(each))
+          .map(each -> new Sibling(project, each))
+          .toList();
+    } catch (IOException | UncheckedIOException | LatchkeyException ex) {
+      return List.of(); // the readers of the build warn of a file that they cannot read
+    }
+  }
+
+  /** The owner that the files of a configuration give its keysets; empty if they name none. */
+  public static String ownerIn(ConfigurableEnvironment environment) {
+    ConfigurableEnvironment files = Environments.onlyFiles(environment);
+    String owner = Environments.text("latchkey.owner", files);
+    return owner.isEmpty() ? Environments.text("spring.application.name", files) : owner;
+  }
+
+  /** Asks its configuration for the selected profiles; empty if this machine cannot read it. */
+  public <T> Optional<T> ask(Function<ConfigurableEnvironment, T> question) {
+    return ask(project.selection(), question);
+  }
+
+  <T> Optional<T> ask(Selection selection, Function<ConfigurableEnvironment, T> question) {
+    try {
+      return Optional.of(question.apply(project.environment(directory, selection)));
+    } catch (RuntimeException ex) {
+      return Optional.empty();
+    }
+  }
+
+  /** The value of a property in its files, or an empty text. */
+  public String text(String property) {
+    return ask(it -> Environments.text(property, Environments.onlyFiles(it))).orElse("");
+  }
+
+  /** The file among its resources that a property names. */
+  public Optional<Path> resource(String property) {
+    return Optional.of(text(property))
+        .filter(each -> each.matches("classpath:[\\w ./-]+"))
+        .map(each -> directory.resolve(each.replaceFirst("classpath:/*", "src/main/resources/")))
+        .filter(Files::isRegularFile);
+  }
+
+  public String owner() {
+    return ask(Sibling::ownerIn).orElse("");
+  }
+
+  public Optional<SealedFile> sealedFile() {
+    return ask(it -> SealedFile.read(new ProjectSealedFile(directory, it).file()));
+  }
+
+  /** Its directory, relative to the project. */
+  @Override
+  public String toString() {
+    return Printable.name(project.directory().relativize(directory).toString().replace('\\', '/'));
+  }
+}
