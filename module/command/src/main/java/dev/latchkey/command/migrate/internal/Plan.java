@@ -471,7 +471,7 @@ public final class Plan {
     if (replaced.isPresent()) {
       files.add(new ChangedFile(build.file(), replaced.get().text(), replaced.get().diff()));
     } else if (!hasLatchkey && !hasStarter && (!secrets.isEmpty() || !unnecessary.isEmpty())) {
-      manual.add("%s: add %s".formatted(build.file(), BuildFile.withVersion(BuildFile.LATCHKEY)));
+      manual.add("%s: add %s".formatted(build.file(), build.starter()));
     }
     unnecessary.stream()
         .skip(replaced.isPresent() ? 1 : 0)
