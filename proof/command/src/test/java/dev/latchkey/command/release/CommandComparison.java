@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CommandComparison {
 
-  private static final int PROJECTS = Integer.getInteger("projects", 48);
+  private static final int PROJECTS = Integer.getInteger("projects", 60);
 
   private final List<String> report = new ArrayList<>();
 
@@ -38,11 +38,11 @@ class CommandComparison {
     try (URLClassLoader release =
             LoadedCommand.unpack(Path.of(System.getProperty("checkout")), directory);
         URLClassLoader newer = newer(directory)) {
-      for (int seed = 0; seed < PROJECTS; seed++) {
+      for (int seed = Integer.getInteger("projects.first", 0); seed < PROJECTS; seed++) {
         SeededProject project = SeededProject.of(seed);
         Set<String> before = day.results(project, new LoadedCommand(release));
         Set<String> after = day.results(project, new LoadedCommand(newer));
-        report.add(project.toString());
+        report.add(project + ", modules=" + SeededModules.of(project));
         before.stream().filter(after::contains).forEach(it -> report.add("  " + it));
         before.stream().filter(it -> !after.contains(it)).forEach(it -> judge(project, "- " + it));
         after.stream().filter(it -> !before.contains(it)).forEach(it -> judge(project, "+ " + it));

@@ -42,6 +42,7 @@ record FirstDay(Path home, BaoServer server, String kv, String transit) {
         server.uri(),
         List.of(
             "latchkey.store.vault.mount=" + kv, "latchkey.store.vault.transit-mount=" + transit));
+    List<Path> ofModules = SeededModules.of(project).writeAround(directory(), project, kv);
     String init =
         "init --used-before no --apply "
             + (project.store() == SeededProject.Store.SEALED
@@ -61,6 +62,9 @@ record FirstDay(Path home, BaoServer server, String kv, String transit) {
     }
     Files.readAllLines(directory().resolve(project.buildFile()))
         .forEach(it -> results.add("build: " + withoutVersion(it)));
+    for (Path each : ofModules) {
+      results.add("file %s: %s".formatted(home.relativize(each), Files.readString(each)));
+    }
     takeFromVault("", results);
     readSealedFile("prod", results);
     readSealedFile("staging", results);

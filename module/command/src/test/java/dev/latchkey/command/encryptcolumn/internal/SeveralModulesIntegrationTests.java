@@ -37,6 +37,18 @@ class SeveralModulesIntegrationTests extends ClubProject {
     assertThat(run.out()).contains(BREAKS).doesNotContain("club_fee", "Not examined");
   }
 
+  @Test
+  void connectsToTheDatabaseThatALibraryNames() throws IOException {
+    buildWithMaven();
+    Path resources = Files.createDirectories(home.resolve("domain/src/main/resources"));
+    Files.move(
+        project.resolve("application.properties"), resources.resolve("application-db.properties"));
+    write("club/application.properties", "spring.profiles.group.prod=db");
+
+    assertThat(Run.in(project, "encrypt-column", "--profiles", "prod").out())
+        .contains("club_member.email: 0 plain");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,0 +1,77 @@
+package dev.latchkey.command.release;
+
+import dev.latchkey.command.release.SeededProject.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The build around a project: a second application, and what their common library contains. */
+enum SeededModules {
+  NONE,
+  PLAINTEXT,
+  REFERENCE,
+  REFERENCE_ONLY_TO_COMPILE,
+  REFERENCE_IN_TWO_LIBRARIES;
+
+  /** Three seeds in a row have the three stores. */
+  static SeededModules of(SeededProject project) {
+    return project.seed() < 48 ? NONE : values()[1 + project.seed() / 3 % 4];
+  }
+
+  /** Makes the written project a module, and returns the configuration files of the others. */
+  List<Path> writeAround(Path shop, SeededProject project, String mount) throws IOException {
+    if (this == NONE) {
+      return List.of();
+    }
+    String script = project.buildFile();
+    String own = Files.readString(shop.resolve(script));
+    boolean isPackaged = this != REFERENCE_ONLY_TO_COMPILE;
+    if (project.tool() == Tool.MAVEN) {
+      write(
+          shop,
+          script,
+          "<project><modules><module>shop</module><module>backoffice</module><module>db</module><module>mail</module></modules></project>");
+      write(
+          shop,
+          "db/" + script,
+          "<project><artifactId>db</artifactId><dependencies><dependency><artifactId>mail</artifactId></dependency></dependencies></project>");
+      write(shop, "mail/" + script, "<project><artifactId>mail</artifactId></project>");
+      own =
+          own.replace(
+              "</project>",
+              "<dependencies><dependency><artifactId>db</artifactId><scope>%s</scope></dependency></dependencies></project>"
+                  .formatted(isPackaged ? "compile" : "provided"));
+    } else {
+      write(
+          shop,
+          script.replace("build", "settings"),
+          "include(\"shop\", \"backoffice\", \"db\", \"mail\")");
+      write(shop, "db/" + script, "dependencies { api(project(\":mail\")) }");
+      own +=
+          "\ndependencies { %s(project(\":db\")) }".formatted(isPackaged ? "api" : "compileOnly");
+    }
+    write(shop, "shop/" + script, own);
+    write(shop, "backoffice/" + script, own);
+    write(shop, "backoffice/src/main/java/Backoffice.java", "@SpringBootApplication");
+    String reference = "app.library.password=${vault@" + mount + "/%s#password:}";
+    String file = "/src/main/resources/application-db.properties";
+    return List.of(
+        write(shop, "backoffice" + file, reference.formatted("backoffice")),
+        write(shop, "mail/src/main/resources/application.yaml", "spring.profiles.group.prod: db"),
+        write(
+            shop,
+            "mail" + file + (this == REFERENCE_IN_TWO_LIBRARIES ? "" : ".old"),
+            reference.formatted("mail")),
+        write(
+            shop,
+            "db" + file,
+            this == PLAINTEXT ? "app.library.password=Zk48qLp2-db" : reference.formatted("db")));
+  }
+
+  private static Path write(Path shop, String name, String text) throws IOException {
+    Path file = shop.resolveSibling(name);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text);
+  }
+}
