@@ -53,7 +53,9 @@ final class FailedStartupTests {
         arguments(Numbers.class, "1,canary", "cannot be converted to java.util.List"),
         arguments(Piece.class, "1,canary", "cannot be converted to int"),
         arguments(Evaluation.class, "1,canary", "NumberFormatException"),
-        arguments(Syntax.class, "canary", "with the secret of app.secret failed"),
+        arguments(Syntax.class, "canary", "app.secret failed: #{'${app.secret}'.trim(}"),
+        arguments(Missing.class, "canary", "Reference: vault@secret/missing#key"),
+        arguments(InjectedFile.class, "classpath:" + "canary".repeat(8), FORM),
         arguments(Condition.class, "canary' + 'x", "The secret of app.secret would become code"),
         arguments(Condition.class, "canary", "with the secret of app.secret failed"),
         arguments(InjectedFile.class, PEM, FORM),
@@ -66,6 +68,7 @@ final class FailedStartupTests {
     return Stream.of(
         arguments(LoadedFile.class, PEM, FORM),
         arguments(LoadedFile.class, JSON, FORM),
+        arguments(Pair.class, "user:canary77", "For input string: \"******\""),
         arguments(Analyzed.class, "canary", "****** does not begin with sk_"),
         arguments(Rejected.class, "first,canary7", "the secret of app.secret"));
   }
@@ -131,6 +134,17 @@ final class FailedStartupTests {
   record Evaluation(@Value("#{T(Integer).parseInt('${app.secret}'.substring(2))}") int number) {}
 
   record Syntax(@Value("#{'${app.secret}'.trim(}") String text) {}
+
+  record Missing(
+      @Value("#{'${app.secret}' + environment['vault@secret/missing#key']}") String text) {}
+
+  static class Pair {
+
+    @Bean
+    Integer pin(@Value("#{'${app.secret}'.split(':')[1]}") String pin) {
+      return Integer.valueOf(pin);
+    }
+  }
 
   static class Condition {
 

@@ -21,10 +21,11 @@ public final class MisplacedContent extends AbstractResource {
       "If a secret is the content of a file, and its property expects a location, store the file in"
           + " Base64 on one line, and write base64:${vault@path#field}.";
 
-  /** Several lines, PEM, JSON or XML, or a long text in Base64. */
+  /** Several lines, PEM, an SSH key, JSON or XML, or a long text in Base64. */
   private static final Pattern CONTENT =
       Pattern.compile(
-          "\\n|-----BEGIN|^(?:file:|classpath:)?[{\\[<]|^(?:[\\w+-][\\w+/-]{31,}|[\\w+/-]{256,})=*$");
+          "\\n|-----BEGIN|^ssh-\\w+ AAAA|^(?:file:|classpath:)?(?:[{\\[<]|[\\w+/-]{256,}=*$)"
+              + "|^(?:classpath:)?[\\w+-][\\w+/-]{31,}=*$");
 
   private final String place;
 

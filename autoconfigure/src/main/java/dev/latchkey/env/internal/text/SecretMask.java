@@ -18,7 +18,10 @@ public final class SecretMask {
 
   public static final String MASK = "******";
 
+  private static final String WORD = "[A-Za-z][a-z]*";
+
   private static final int SHORTEST_UNQUOTED = 4;
+  private static final int SHORTEST_PART = 6;
   private static final int SHORTEST_WITHIN_WORD = 8;
   private static final int RUN = 12;
 
@@ -33,7 +36,7 @@ public final class SecretMask {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
       BitSet positions = runs(secret, message);
-      Stream.concat(Stream.of(secret), Pattern.compile("[,\\n]").splitAsStream(secret))
+      pieces(secret)
           .map(String::trim)
           .filter(piece -> !piece.isEmpty() && piece.length() < RUN && message.contains(piece))
           .flatMap(piece -> delimited(piece).matcher(message).results())
@@ -57,12 +60,22 @@ public final class SecretMask {
     return found;
   }
 
+  /** Of a URL or a pair, a part counts unless it is a word or as short as a port. */
+  private static Stream<String> pieces(String secret) {
+    Stream<String> elements = Pattern.compile("[,\\n]").splitAsStream(secret);
+    Stream<String> parts =
+        Pattern.compile("[,;:@=&|/\\s\"]")
+            .splitAsStream(secret)
+            .filter(part -> part.length() >= SHORTEST_PART && !part.matches(WORD));
+    return Stream.concat(Stream.of(secret), Stream.concat(elements, parts));
+  }
+
   private static Pattern delimited(String piece) {
     String text = Pattern.quote(piece);
     if (piece.length() < SHORTEST_UNQUOTED) {
       return Pattern.compile("(?<=['\"])" + text + "(?=['\"])");
     }
-    if (piece.matches("[A-Za-z][a-z]*")) {
+    if (piece.matches(WORD)) {
       return Pattern.compile("(?<!\\w|[a-z][.-])" + text + "(?!\\w|[.-][a-z])");
     }
     return Pattern.compile(

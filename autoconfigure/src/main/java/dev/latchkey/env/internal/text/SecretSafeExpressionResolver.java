@@ -67,7 +67,7 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
       if (!ex.contains(BeanCreationException.class)) { // that bean has read them, and has failed
         used.addAll(secrets.stopResolving().secrets());
       }
-      throw used.isEmpty() ? ex : failed(ex, used);
+      throw used.isEmpty() ? ex : failed(ex, used, resolution.original());
     } finally {
       secrets.stopResolving();
     }
@@ -108,14 +108,23 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
     return String.valueOf(delegate.evaluate(" " + expression, context)).substring(1);
   }
 
-  private LatchkeyException failed(BeansException failure, List<String> used) {
+  private LatchkeyException failed(
+      BeansException failure, List<String> used, @Nullable String original) {
+    for (Throwable cause : Causes.of(failure).toList()) {
+      if (cause instanceof SecretLookupException lookup) {
+        return lookup;
+      }
+    }
     String reasons =
         Causes.of(failure)
             .map(SecretSafeExpressionResolver::reason)
             .distinct()
             .collect(Collectors.joining(", caused by "));
     return new LatchkeyException(
-        "A SpEL expression with the secret of %s failed".formatted(secrets.placesOf(used)),
+        "A SpEL expression with the secret of %s failed%s"
+            .formatted(
+                secrets.placesOf(used),
+                original == null ? "" : ": " + secrets.mask().apply(original)),
         "Correct the expression or the secret. The error, without its values, was %s."
             .formatted(reasons));
   }
