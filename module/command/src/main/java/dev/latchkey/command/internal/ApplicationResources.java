@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * hides those of its libraries. Only the build knows the order among the libraries, so if their
  * files differ, none is chosen.
  *
- * @param warnings is told of each library's file that the application may have, but is not chosen
+ * @param warnings receives a text for each library's file that the application may have, but is not
+ *     chosen
  */
 public record ApplicationResources(
     Path application, RuntimeModules libraries, Consumer<String> warnings) {

@@ -54,7 +54,7 @@ final class FilteredResources extends DefaultResourceLoader {
       if (!(found instanceof FileUrlResource)) {
         return found;
       }
-      // the application's resources stand for its whole class path
+      // the application's resources represent its whole class path
       Path own = ApplicationResources.in(project, "");
       Path file = found.getFile().toPath();
       Resource plain = new Filtered(project.resolve(file), project);

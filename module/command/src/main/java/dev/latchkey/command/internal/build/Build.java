@@ -67,7 +67,7 @@ public final class Build {
     return BuildModules.atRunTime(directory);
   }
 
-  /** Whether the project's jar has a file of its resources, as far as the build files tell. */
+  /** Whether the project's jar has a file of its resources, as far as the build files show. */
   public boolean packages(String resource) {
     MavenBuild maven = MavenBuild.in(directory);
     Stream<String> excluded =

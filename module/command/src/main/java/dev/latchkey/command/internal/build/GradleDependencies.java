@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 /** Reads which projects the scripts of a Gradle module put on its runtime class path. */
 record GradleDependencies(GradleModules build, Consumer<String> warnings) {
 
-  /** Has no group if the script computes the name. A platform or a project's task is no library. */
+  /**
+   * Has no group if the script computes the name. A platform or a project's task is not a library.
+   */
   private static final Pattern PROJECT =
       Pattern.compile(
           "(?<!latform\\()\\b(?:projects\\.([\\w.]+)|project\\s*\\((?![^()]*\\)\\.)\\s*"

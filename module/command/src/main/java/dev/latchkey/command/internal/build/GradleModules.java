@@ -83,7 +83,7 @@ record GradleModules(Path root, String settings) {
         .findFirst();
   }
 
-  /** The root and the included projects. If the settings compute those, all that have a script. */
+  /** The root and the included projects. If the settings compute those, each one with a script. */
   List<Path> all() {
     List<String> includes = GradleBuild.statements(settings, "include");
     Stream<Path> included =
