@@ -11,6 +11,7 @@ import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.jpa.converter.Converters.OfText;
+import dev.latchkey.key.rotation.KeyAction;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -132,6 +133,26 @@ class EncryptedNullIntegrationTests {
     assertMoved();
     assertThat(count("address not like 'lk:%' or phone not like 'lk:%'")).isOne();
     assertThat(schema.text("select address from guest where id = 0")).isEqualTo(broken);
+  }
+
+  @Test
+  void restoresTheTextForNullForAConverterThatFailsOnNull() {
+    Json json = new Json(new Converters.Ecb(RIGHT), /* hidesFailures= */ false);
+    createTable(json);
+    String texts =
+        "select string_agg(address || phone, ',' order by id) from guest where id <= " + ROWS;
+    String before = schema.text(texts);
+    run(version(json, "accept"), it -> assertThat(it.reencrypt("customers").failures()).isEmpty());
+    assertMoved();
+
+    run(
+        version(json, "write"),
+        writing -> {
+          writing.save(Guest.of(2L * ROWS)); // shows that the converter has the old key
+          assertThat(writing.complete("customers", KeyAction.DECRYPT, true).failures()).isEmpty();
+        });
+
+    assertThat(schema.text(texts)).isEqualTo(before);
   }
 
   @Test

@@ -49,17 +49,11 @@ record ConverterGate(
     return require(rows(route), decrypts, isStopped);
   }
 
-  /**
-   * The version with the converter may rely on its text for null, unless that text changes the
-   * value.
-   */
+  /** The version with the converter may rely on its text for null. */
   @Override
   public void afterDecrypting(Route route, BooleanSupplier isStopped) {
     route
-        .call(
-            () ->
-                Optional.ofNullable(converter.textOfNull())
-                    .filter(text -> converter.readsAsNull(text) || !converter.readsAsNull(null)))
+        .call(() -> Optional.ofNullable(converter.textToRestoreNull()))
         .ifPresent(text -> NullRows.fill(rows(route), text.getBytes(UTF_8), isStopped));
   }
 

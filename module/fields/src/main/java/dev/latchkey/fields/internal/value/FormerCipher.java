@@ -134,8 +134,8 @@ public final class FormerCipher {
   }
 
   /**
-   * Whether NULL or a blank text represents null. Latchkey writes null in no other form, which
-   * instances of Milestone 11 could not read.
+   * Whether NULL or a blank text represents null. The mode write stores null in no other form,
+   * which instances of Milestone 11 could not read.
    */
   public boolean readsAsNull(@Nullable String stored) {
     return (stored == null || stored.isBlank()) && returnsNull(stored);
@@ -162,6 +162,18 @@ public final class FormerCipher {
   public @Nullable String textOfNull() {
     String text = encryptNull();
     return text != null && (readsAsNull(text) || readsAsValue(text)) ? text : null;
+  }
+
+  /**
+   * Returns the text that replaces NULL on the way back to the converter; null if NULL stays. A
+   * converter that reads NULL as null gets no text but its blank one.
+   */
+  public @Nullable String textToRestoreNull() {
+    String text = encryptNull();
+    if (text == null || readsAsNull(text)) {
+      return text;
+    }
+    return !returnsNull(null) && (standsForNull(text) || readsAsValue(text)) ? text : null;
   }
 
   @Nullable String encryptNull() {
