@@ -211,19 +211,21 @@ class MigrateImportsTests {
     assertThat(shop.files.resource(file)).content().contains(moves ? "${vault@" : text);
   }
 
-  @Test
-  void keepsAnIgnoredFileThatASharedImportBrings() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"common, private.yml", "prod, application-local.yml", "dev, application-local.yml"})
+  void keepsAnIgnoredFileThatAnotherFileImports(String importer, String file) throws Exception {
     ignorePrivateFiles();
     shop.configure("spring.config.import=optional:application-common.yml");
     shop.files
         .resource(
-            "application-common.yml",
-            "a.password: Zk48qLp2-a\nspring.config.import: optional:application-local.yml")
-        .resource("application-local.yml", LOCAL);
+            "application-%s.yml".formatted(importer),
+            "a.password: Zk48qLp2-a\nspring.config.import: optional:" + file)
+        .resource(file, LOCAL);
 
-    assertThat(shop.ok("migrate --apply --profiles prod")).contains("Wrote secret/shop/common");
+    assertThat(shop.ok("migrate --apply --profiles prod"))
+        .contains("Wrote secret/shop/" + importer);
 
-    assertThat(shop.files.resource("application-local.yml")).hasContent(LOCAL);
+    assertThat(shop.files.resource(file)).hasContent(LOCAL);
   }
 
   private void ignorePrivateFiles() throws Exception {

@@ -1,5 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
@@ -38,10 +39,8 @@ record LocalFiles(Path directory, Set<String> names) {
         for (ImportLocation each : ImportLocation.in(setting, importer.file().name()).toList()) {
           boolean isNeeded =
               !each.isOptional()
-                  || !importer
-                      .activation(setting)
-                      .selections(new ImportedProfiles(project))
-                      .contains(Selection.DEFAULT);
+                  || (isForAProfile(importer.activation(setting), project)
+                      && !isForDevelopment(each.resolvedIn(project), configuration));
           Stream.concat(each.paths(), each.resolvedIn(project).paths())
               .distinct()
               .filter(file -> isDotenv(file) || isPrivate(directory, file, isNeeded))
@@ -50,6 +49,18 @@ record LocalFiles(Path directory, Set<String> names) {
       }
     }
     return new LocalFiles(directory, names);
+  }
+
+  private static boolean isForAProfile(Activation importer, Project project) {
+    return !importer.selections(new ImportedProfiles(project)).contains(Selection.DEFAULT);
+  }
+
+  /** The file of a development profile is not deployed, whichever profile imports it. */
+  private static boolean isForDevelopment(
+      ImportLocation location, List<ConfigurationFile> configuration) {
+    return configuration.stream()
+        .filter(it -> it.profile() != null && Selection.DEVELOPMENT.contains(it.profile()))
+        .anyMatch(it -> location.paths().anyMatch(it.file().name()::equals));
   }
 
   private static boolean isDotenv(String file) {
