@@ -73,7 +73,12 @@ final class DirectoryChoiceTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"active, 'dev,debug'", "active, 'h2,local,seed'", "default, 'development,debug'"})
+  @CsvSource({
+    "active, 'dev,debug'",
+    "active, 'prod,local'",
+    "active, 'h2,local,seed'",
+    "default, 'development,debug'"
+  })
   void keepsTheStoreOfTheModuleWithFurtherProfiles(String kind, String profiles) throws Exception {
     environment.setProperty("spring.profiles." + kind, profiles);
     Class<?> main = compile(shop, "target/classes");
