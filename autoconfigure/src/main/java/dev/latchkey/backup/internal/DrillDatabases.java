@@ -25,7 +25,7 @@ public final class DrillDatabases {
 
   static final String JSON = "spring.application.json";
 
-  static final Set<String> ADDRESSES =
+  private static final Set<String> ADDRESSES =
       Set.of(
           "spring.datasource.url",
           "spring.datasource.hikari.jdbc-url",

@@ -56,8 +56,14 @@ final class DrillVariables {
           .toList();
 
   private static final Pattern URL =
+      Pattern.compile("(jdbc|r2dbc):|(postgres(ql)?|mysql|mariadb|mongodb(\\+srv)?)://");
+
+  private static final Pattern IN_MEMORY = Pattern.compile("(jdbc|r2dbc):\\w+:mem");
+
+  /** Only its name reveals an address that is a secret, or that is given in parts. */
+  private static final Pattern NAME =
       Pattern.compile(
-          "(jdbc|r2dbc):[\\w-]+:(?!mem)|(postgres(ql)?|mysql|mariadb|mongodb(\\+srv)?)://");
+          "(?i).*(datasource|jdbc|r2dbc|flyway|liquibase|mongodb).*(ur[li]|host|portnumber|(server|database|jndi)name)");
 
   private final RawProperties raw;
   private final List<ConfigurationPropertySource> sources;
@@ -166,10 +172,10 @@ final class DrillVariables {
 
   private boolean isAddress(ConfigurationProperty setting) {
     String text = setting.getValue().toString().strip();
-    boolean isKnown =
-        POOL_AND_MIGRATIONS.contains(setting.getName())
-            || DrillDatabases.ADDRESSES.contains(setting.getName().toString());
-    return isKnown ? !text.isEmpty() : URL.matcher(text).lookingAt();
+    String name = setting.getName().toString().replaceAll("\\W", "");
+    return !text.isEmpty()
+        && !IN_MEMORY.matcher(text).lookingAt()
+        && (NAME.matcher(name).matches() || URL.matcher(text).lookingAt());
   }
 
   /** The settings of a property in all sources, beginning with the setting that takes effect. */

@@ -111,6 +111,21 @@ class DrillVariablesTests {
     assertThat(environment.containsProperty("spring.liquibase.url")).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "SPRING_DATASOURCE_HIKARI_DATASOURCEPROPERTIES_SERVERNAME, prod, 1",
+    "SPRING_DATASOURCE_XA_PROPERTIES_DATABASE_NAME, shop, 1",
+    "SPRING_DATASOURCE_JNDINAME, java:comp/env/shop, 1",
+    "APP_REPORTS_JDBCURL, ${vault@secret/shop#reports-url}, 1",
+    "SPRING_DATASOURCE_USERNAME, shop, 0",
+    "APP_PAYMENTS_URL, https://pay.example.org, 0"
+  })
+  void namesAnAddressThatIsASecretOrHasParts(String variable, String value, int notes) {
+    assertThat(override(Map.of(variable, value), OPTION))
+        .hasSize(notes)
+        .allMatch(it -> it.contains(variable + " must name a copy"));
+  }
+
   @Test
   void keepsASecondOptionAndAcceptsThePoolsOwnOption() {
     override(
