@@ -19,7 +19,7 @@ public final class Development {
     return profiles(environment).allMatch(PROFILES::contains) && platform(environment) == null;
   }
 
-  /** The same, but a developer's profile may have others beside it, as in {@code dev,debug}. */
+  /** The same, but a developer's profile may have others next to it, as in {@code dev,debug}. */
   public static boolean isPossibleWithFurtherProfiles(Environment environment) {
     return isPossible(environment)
         || (profiles(environment).anyMatch(PROFILES::contains) && platform(environment) == null);
