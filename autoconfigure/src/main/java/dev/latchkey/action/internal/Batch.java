@@ -66,7 +66,7 @@ final class Batch {
   private final List<String> lastNotes = new ArrayList<>();
   private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
   private final Set<String> unreplaced = new HashSet<>();
-  private boolean leavesKeysetsOut;
+  private boolean mayLeaveKeysetsOut;
 
   /**
    * What has happened to a keyset, or to one of its keys.
@@ -140,11 +140,11 @@ final class Batch {
     if (!lines.isEmpty()) {
       lastNotes.add(String.join("\n", lines));
     }
-    leavesKeysetsOut = !others.ids().isEmpty();
+    mayLeaveKeysetsOut = !others.ids().isEmpty() || !others.isComplete();
   }
 
-  boolean leavesKeysetsOut() {
-    return leavesKeysetsOut;
+  boolean mayLeaveKeysetsOut() {
+    return mayLeaveKeysetsOut;
   }
 
   /** Performs the action for one item. If that or its sequel fails, the item is left. */

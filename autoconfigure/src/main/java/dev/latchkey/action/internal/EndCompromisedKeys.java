@@ -65,10 +65,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       }
     }
     if (batch.hasLeftItems()) {
-      batch.next("Repeat this command until each key has a receipt.", command(KeyAction.DESTROY));
-    } else if (batch.leavesKeysetsOut()) {
+      batch.next("Repeat this command afterwards.", command(KeyAction.DESTROY));
+    } else if (batch.mayLeaveKeysetsOut()) {
       batch.note(
-          "Next: This command has destroyed no key of the keysets below. Once their compromised keys are destroyed too, restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");
+          "Next: Destroy any compromised keys of the keysets below. Restart the instances afterwards, because their memory may still hold destroyed keys. Older backups hold those keys too.");
     } else {
       batch.note(
           "Next: Restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");

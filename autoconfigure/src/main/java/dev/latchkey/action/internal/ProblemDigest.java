@@ -100,7 +100,7 @@ record ProblemDigest(
             .finding()
             .toString()
             .replaceAll("keys? \\d[\\d, ]*", "")
-            .replaceAll("(?<=[./])" + problem.name() + "\\b|\\d+", ""),
+            .replaceAll("(?<=[./])" + problem.name() + "\\b|(version|before|must be) \\d+", ""),
         problem
             .remedy()
             .text()

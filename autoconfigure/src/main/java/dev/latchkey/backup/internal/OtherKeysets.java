@@ -122,7 +122,7 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
     return isComplete
         ? List.of()
         : List.of(
-            "other keysets, because the store did not list them. If another profile declares a keyset, run '%s' with that profile too."
+            "other keysets, which the store did not list. Run '%s' with each profile that has keysets."
                 .formatted(action));
   }
 }

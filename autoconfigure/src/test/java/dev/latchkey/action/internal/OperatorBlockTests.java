@@ -44,6 +44,12 @@ class OperatorBlockTests {
             "          Run: pkcs11-tool e");
   }
 
+  @Test
+  void joinsNoFindingsWhoseFiguresDiffer() {
+    assertThat(lines(waiting("a", "3 rows need key 1"), waiting("b", "40 rows need key 2")))
+        .hasSize(2);
+  }
+
   private static Problem waiting(String keyset, String finding, String... commands) {
     return ProblemKind.info("destruction-waiting")
         .of("%s", finding)

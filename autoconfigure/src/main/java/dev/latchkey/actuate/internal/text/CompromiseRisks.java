@@ -28,11 +28,11 @@ public final class CompromiseRisks {
     return Optional.of(
         switch (keyset.template().family()) {
           case MAC, SIGNATURE ->
-              "Stored MACs and signatures of a compromised key never verify again once a new key is active. Then compute new ones for the records that a trusted source confirms, and reissue the rest";
+              "Stored MACs and signatures of compromised keys stop verifying permanently. With an uncompromised active key, recompute those that a trusted source confirms, and reissue the rest";
           case JWT_MAC, JWT_SIGNATURE ->
-              "Tokens of a compromised key are rejected once a new key is active, so reissue long-lived tokens then";
+              "Tokens of compromised keys stop verifying, so long-lived tokens need reissuing";
           default ->
-              "With when-compromised=reject, data of a compromised key neither decrypts nor can be re-encrypted once a new key is active";
+              "With when-compromised=reject, data of compromised keys stops decrypting, and cannot be re-encrypted";
         });
   }
 

@@ -274,6 +274,7 @@ class OffboardingIntegrationTests {
     }
   }
 
+  /** A keyset with uncounted data adds its confirmation to these figures. */
   private void assertFewCommandsAndWords() {
     int commands = outputs.size() + operator.blocks();
     int words = find("\\S+", String.join("\n", outputs).replaceAll("(?m)^vault .*", "")).size();
@@ -389,7 +390,7 @@ class OffboardingIntegrationTests {
     kept.retainAll(storedKeys(List.of("files")).keySet());
     if (vault != null) {
       file = files().encrypt(files().decrypt(file, new byte[0]), new byte[0]);
-      follow(find("java -jar .*keyset=files.*", scheduled).get(0), 0);
+      shop.jar(find("java -jar .*keyset=files.*", scheduled).get(0), 0);
       kept.clear();
     }
     Map<Long, String> expected = storedKeys(keysets);
