@@ -152,6 +152,51 @@ class SiblingsTests {
     assertThat(init(web, options)).contains("Nothing to change", "policy write web-prod");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', admin-prod", "latchkey.owner=web-prod, web-prod"})
+  void initSharesNoOwnerAndNoPolicyBecauseOfAnEqualName(String line, String owner) {
+    String options = "--vault https://127.0.0.1:8200";
+    init(web, options);
+    admin
+        .resource("application.properties", "spring.application.name=web\n")
+        .resource(PROD, line + "\n");
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(init(admin, options)).contains("policy write admin-prod", "role/admin-prod");
+    }
+    assertThat(admin.resource(PROD)).content().contains("latchkey.owner=" + owner);
+  }
+
+  @Test
+  void initKeepsThePolicyOfApplicationsThatShareALogin() {
+    String lines = VAULT + "\nlatchkey.owner=shop-prod\nlatchkey.vault.authentication=token\n";
+    admin.resource(PROD, lines);
+
+    assertThat(init(web.resource(PROD, lines), "--secrets-only"))
+        .contains("policy write shop-prod");
+  }
+
+  @Test
+  void initCopiesThePlaceholdersThatADeploymentFills() {
+    String mount = "latchkey.store.vault.mount=${KEYS_MOUNT:secret}\n";
+    String backup = "latchkey.backup.public-key=file:/keys/backup.json\n";
+    web.resource(PROD, mount + backup + "latchkey.store.vault.path=${spring.application.name}\n");
+    init(web, "--vault https://127.0.0.1:8200");
+
+    init(admin.resource(PROD, "latchkey.owner=web-prod\n"), "--vault https://127.0.0.1:8200");
+
+    assertThat(admin.resource(PROD)).content().contains(mount, backup, "vault.path=web");
+  }
+
+  @Test
+  void namesAnApplicationWhoseEntitiesAreNotCompiled() {
+    mailer.file("src/main/java/Mailer.java", "class Mailer {}");
+    assertThat(warningsWith("")).isEmpty();
+
+    mailer.file("src/main/java/Member.java", "import dev.latchkey.fields.annotation.*;");
+    assertThat(warningsWith("")).singleElement().asString().contains("../mailer", "Compile");
+  }
+
   @Test
   void keygenTakesAnExistingKeyOnlyFromASiblingWithTheSameOwner() throws IOException {
     init(web, "--no-server");

@@ -47,18 +47,32 @@ public record PolicyName(String application) {
       List<String> profiles, ConfigurableEnvironment environment, Project project) {
     ConfigurableEnvironment files = Environments.onlyFiles(environment);
     String owner = Environments.text(OWNER, files);
-    String application = in(files, project.directory()).application().replace('.', '-');
     Selection selection = new Selection(profiles, project.selection().platform());
+    List<Sibling> sharing =
+        Sibling.of(project).stream()
+            .filter(it -> it.ask(selection, Sibling::ownerIn).equals(Optional.of(owner)))
+            .toList();
+    if (owner.isEmpty() || sharing.isEmpty()) {
+      return recorded(profiles, Stream.of(owner, Environments.text(ROLE_ID, files)));
+    }
     boolean isTaken =
-        !owner.isEmpty()
-            && profiles.stream()
-                .noneMatch(it -> owner.equals(application + "-" + it.replace('.', '-')))
-            && Sibling.of(project).stream()
-                .anyMatch(it -> it.ask(selection, Sibling::ownerIn).equals(Optional.of(owner)));
+        !in(files, project.directory()).gives(owner, profiles)
+            && sharing.stream()
+                .anyMatch(
+                    it ->
+                        it.ask(selection, other -> in(other, it.directory()).gives(owner, profiles))
+                            .orElse(false));
     return recorded(
         profiles,
-        (isTaken ? Stream.of(ROLE_ID, "latchkey.vault.kubernetes.role") : Stream.of(OWNER, ROLE_ID))
-            .map(each -> Environments.text(each, files)));
+        Stream.of(
+            Environments.text(ROLE_ID, files),
+            Environments.text("latchkey.vault.kubernetes.role", files),
+            isTaken ? "" : owner));
+  }
+
+  private boolean gives(String owner, List<String> profiles) {
+    return profiles.stream()
+        .anyMatch(it -> owner.equals((application + "-" + it).replace('.', '-')));
   }
 
   /** Returns the name for profiles that are not set up. */

@@ -71,7 +71,7 @@ public record Sibling(Project project, Path directory) {
   public Optional<Path> resource(String property) {
     return Optional.of(text(property))
         .filter(each -> each.matches("classpath:[\\w ./-]+"))
-        .map(each -> directory.resolve(each.replaceFirst("classpath:/*", "src/main/resources/")))
+        .map(each -> ApplicationResources.of(directory).file(each.replaceFirst("classpath:/*", "")))
         .filter(Files::isRegularFile);
   }
 

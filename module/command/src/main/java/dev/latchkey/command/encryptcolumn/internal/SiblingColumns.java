@@ -7,13 +7,18 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.ProjectFiles;
+import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,11 +47,16 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
   private Optional<String> warning() {
     try {
       Map<String, List<String>> columns = keysetsOfColumns(project.directory());
-      Map<String, List<String>> others =
-          columns.isEmpty() ? Map.of() : keysetsOfColumns(sibling.directory());
+      boolean lacksClasses = lacksEntities(project.directory());
+      if (columns.isEmpty() && !lacksClasses) {
+        return Optional.empty();
+      }
+      Map<String, List<String>> others = keysetsOfColumns(sibling.directory());
       columns.keySet().retainAll(others.keySet());
       if (columns.isEmpty()) {
-        return Optional.empty();
+        return (lacksClasses && !others.isEmpty()) || lacksEntities(sibling.directory())
+            ? notCompared("a module with @Encrypted has no classes. Compile the whole build")
+            : Optional.empty();
       }
       return sibling
           .ask(other -> describe(columns, others, other))
@@ -54,6 +64,24 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
     } catch (IOException | UncheckedIOException | LatchkeyException ex) {
       return notCompared(String.valueOf(ex.getMessage()));
     }
+  }
+
+  private static Stream<Path> modules(Path application) throws IOException {
+    return Stream.concat(Stream.of(application), Build.in(application).runtimeModules().stream());
+  }
+
+  /** Whether an application has encrypted attributes in a module that is not compiled. */
+  private static boolean lacksEntities(Path application) throws IOException {
+    List<TextFile> sources = new ArrayList<>();
+    modules(application)
+        .filter(each -> EncryptedAttributes.buildOutput(each).isEmpty())
+        .map(each -> each.resolve("src/main"))
+        .filter(Files::isDirectory)
+        .forEach(
+            each ->
+                ProjectFiles.below(each, path -> false)
+                    .read(name -> FileKind.of(name) == FileKind.SOURCE, sources::add));
+    return sources.stream().anyMatch(each -> each.text().contains("latchkey.fields.annotation"));
   }
 
   private Optional<String> notCompared(String reason) {
@@ -127,7 +155,7 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
    */
   private Map<String, List<String>> keysetsOfColumns(Path application) throws IOException {
     List<Path> classes =
-        Stream.concat(Stream.of(application), Build.in(application).runtimeModules().stream())
+        modules(application)
             .flatMap(each -> EncryptedAttributes.buildOutput(each).stream())
             .toList();
     Map<String, List<String>> columns = new TreeMap<>();

@@ -97,10 +97,7 @@ public final class InitCommand implements Callable<Integer> {
     SetUpSiblings siblings = SetUpSiblings.of(project, profile);
     Setup setup =
         new Setup(
-            project,
-            profile,
-            siblings.joined().orElse(null),
-            project.usersPath(keyDirectory + "/").toAbsolutePath());
+            project, profile, siblings, project.usersPath(keyDirectory + "/").toAbsolutePath());
     boolean isSetUp = profile.owns(Profile.OWNER) && profile.namesStore();
     if (!isSetUp) {
       siblings.notice().ifPresent(each -> console.line("%s%n", Printable.text(each)));

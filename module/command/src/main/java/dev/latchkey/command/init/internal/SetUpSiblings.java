@@ -35,6 +35,10 @@ record SetUpSiblings(List<Sibling> all, Optional<Sibling> joined) {
             .anyMatch(each -> !Environments.text(each, files).matches("(?i)|file|memory"));
   }
 
+  boolean haveOwner(String owner) {
+    return all.stream().anyMatch(each -> each.owner().equals(owner));
+  }
+
   /** What the user must know before the profile gets its keys. */
   Optional<String> notice() {
     return joined

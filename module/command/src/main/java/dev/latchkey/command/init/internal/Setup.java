@@ -7,6 +7,7 @@ import static dev.latchkey.command.init.internal.Profile.STORE;
 import static dev.latchkey.command.init.internal.Profile.VAULT;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.KeysetPlace;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
@@ -39,6 +40,7 @@ final class Setup {
 
   private final Project project;
   private final Profile profile;
+  private final SetUpSiblings siblings;
   private final Optional<Sibling> joined;
   private final Path keyDirectory;
   private final NewProperties properties;
@@ -48,11 +50,9 @@ final class Setup {
   private List<String> withoutStore = List.of();
   private @Nullable String policy;
 
-  /**
-   * @param joined the application whose store, master key and backup key the profile takes
-   */
-  Setup(Project project, Profile profile, @Nullable Sibling joined, Path keyDirectory) {
-    this.joined = Optional.ofNullable(joined);
+  Setup(Project project, Profile profile, SetUpSiblings siblings, Path keyDirectory) {
+    this.siblings = siblings;
+    this.joined = siblings.joined();
     this.project = project;
     this.profile = profile;
     this.keyDirectory = keyDirectory;
@@ -67,15 +67,28 @@ final class Setup {
 
   String policy() {
     if (policy == null) {
-      List<String> own = List.of(profile.name());
       policy =
-          PolicyName.recordedFor(own, profile.environment(), project)
-              .orElseGet(
-                  () ->
-                      PolicyName.in(profile.environment(), project.directory())
-                          .forNew(new Selection(own, null)));
+          PolicyName.recordedFor(List.of(profile.name()), profile.environment(), project)
+              .filter(
+                  each ->
+                      profile.has(BACKUP)
+                          || profile.owns(Login.METHOD)
+                          || !siblings.haveOwner(each))
+              .orElseGet(this::newName);
     }
     return added.getOrDefault(OWNER, policy);
+  }
+
+  /** Two applications can have the same name, but must not get the same keys or policy for that. */
+  private String newName() {
+    String application = PolicyName.in(profile.environment(), project.directory()).application();
+    return Stream.concat(
+            Stream.of(application, String.valueOf(project.directory().getFileName())),
+            Stream.iterate(2, it -> it + 1).map(it -> application + "-" + it))
+        .map(each -> new PolicyName(each).forNew(new Selection(List.of(profile.name()), null)))
+        .filter(each -> !siblings.haveOwner(each.replace('.', '-')))
+        .findFirst()
+        .orElseThrow();
   }
 
   Path masterKey() {
@@ -221,11 +234,25 @@ final class Setup {
     Sibling other = joined.filter(each -> !each.text(choice).isEmpty()).orElse(null);
     if (other != null) {
       for (String each : other.ask(KeysetPlace::of).orElse(Map.of()).keySet()) {
-        String value = other.text(each);
-        if (!value.isEmpty() && !each.equals(VAULT)) {
-          add(each, value);
+        if (!each.equals(VAULT)) {
+          copy(each, other);
         }
       }
+    }
+  }
+
+  /** Keeps the placeholders that a deployment fills, but not those of the other one's files. */
+  private void copy(String property, Sibling other) throws IOException {
+    String value = other.text(property);
+    String raw =
+        other
+            .ask(Environments::onlyFiles)
+            .flatMap(it -> EffectiveProperty.find(property, it))
+            .map(it -> it.getValue().toString().strip())
+            .orElse("");
+    if (!raw.isEmpty()) {
+      add(property, profile.environment().resolvePlaceholders(raw).equals(value) ? raw : value);
+      added.replace(property, value);
     }
   }
 
@@ -244,7 +271,10 @@ final class Setup {
    */
   void addBackupKey(boolean isNew) throws IOException {
     String resource = resource("-backup-key.json");
-    if (!profile.has(BACKUP) || (isNew && text(BACKUP).equals("classpath:" + resource))) {
+    if (!profile.has(BACKUP)
+        && joined.filter(it -> !it.text(BACKUP).matches("|classpath:.*")).isPresent()) {
+      copy(BACKUP, joined.orElseThrow());
+    } else if (!profile.has(BACKUP) || (isNew && text(BACKUP).equals("classpath:" + resource))) {
       add(BACKUP, "classpath:" + resource);
       // a keyset records one backup, and its status asks for a new one if that has another key
       Optional<Path> other = joined.flatMap(each -> each.resource(BACKUP));

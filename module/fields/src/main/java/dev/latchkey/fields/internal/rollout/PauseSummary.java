@@ -45,7 +45,10 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
         "Erase the old plaintext, outside a transaction (locks the table):",
         Ddl.statements(plan.rewrites()).stream().map(each -> each + ";"),
         lines);
-    step("Later:", plan.before(Stage.REFUSE).map(RolloutPlan::toRefuse), lines);
+    step(
+        "Once all rows are encrypted:",
+        plan.before(Stage.REFUSE).map(RolloutPlan::toRefuse),
+        lines);
     step(
         "Optional, once every environment refuses plaintext, and needs no way back:",
         plan.all().flatMap(each -> each.leftovers().statements().stream()).map(each -> each + ";"),
