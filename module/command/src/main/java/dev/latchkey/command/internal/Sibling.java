@@ -42,7 +42,7 @@ public record Sibling(Project project, Path directory) {
     }
   }
 
-  /** The owner that the files of a configuration give its keysets; empty if they name none. */
+  /** The owner that the files of a configuration give its keysets; empty if there is none. */
   public static String ownerIn(ConfigurableEnvironment environment) {
     ConfigurableEnvironment files = Environments.onlyFiles(environment);
     String owner = Environments.text("latchkey.owner", files);

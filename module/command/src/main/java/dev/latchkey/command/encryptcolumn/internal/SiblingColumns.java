@@ -109,7 +109,7 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
                         sibling, String.join(", ", reasons.keySet()), reason, Sibling.MANUAL));
   }
 
-  /** Names no value, since an address can contain a password. */
+  /** Leaves out the values, since an address can contain a password. */
   private Optional<String> difference(String keyset, ConfigurableEnvironment other) {
     if (!owner(keyset, own).equals(owner(keyset, other))) {
       return Optional.of("another owner");

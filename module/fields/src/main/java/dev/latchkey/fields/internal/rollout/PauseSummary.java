@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What is left to do once the migration of a pause is saved. */
+/** The remaining risks and steps once the migration of a pause is saved. */
 record PauseSummary(RolloutPlan plan, Pause pause) {
 
   /**

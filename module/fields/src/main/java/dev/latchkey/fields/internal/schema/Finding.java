@@ -11,7 +11,7 @@ import java.util.List;
  * @param changes those that correct it; empty if that needs a decision
  * @param isObstacle whether a person must act before the statements of its step can run
  * @param isOfNextColumn whether only the rotation of an index needs it, and not the encryption
- * @param remainder what is left to know once the migration of a pause is saved; may be empty
+ * @param remainder the residual risk once the migration of a pause is saved; may be empty
  */
 public record Finding(
     ColumnNeeds column,
