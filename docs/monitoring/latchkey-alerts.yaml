@@ -32,7 +32,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Keyset {{ $labels.keyset }} is stale on {{ $labels.instance }}'
-          description: 'No read of the store was proven current for longer than max-staleness. Newer keys may be missing.'
+          description: 'No read of the store was proven current for longer than max-staleness. Newer keys may be missing. Check the connection to the store.'
       - alert: LatchkeyKeysetFrozen
         expr: max without (instance, pod) (latchkey_frozen) == 1
         labels:
@@ -63,14 +63,14 @@ groups:
           severity: critical
         annotations:
           summary: 'The active key of keyset {{ $labels.keyset }} is near its usage limit'
-          description: 'It has reached {{ $value | humanizePercentage }}. A keyset rotates at half of its limit if a spare is ready.'
+          description: 'It has reached {{ $value | humanizePercentage }}. A keyset rotates at half of its limit if a spare is ready. Rotate it, or use another template.'
       - alert: LatchkeySecretStale
         expr: latchkey_secret_stale == 1
         labels:
           severity: critical
         annotations:
           summary: 'Secret {{ $labels.secret }} is stale on {{ $labels.instance }}'
-          description: 'The store did not confirm it for longer than its max-age, so Latchkey refuses to serve it.'
+          description: 'The store did not confirm it for longer than its max-age, so Latchkey refuses to serve it. Check the connection to the store.'
       - alert: LatchkeyLookupStuck
         expr: latchkey_lookup_stuck == 1
         for: 15m
@@ -85,7 +85,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The lease of secret {{ $labels.secret }} expires soon on {{ $labels.instance }}'
-          description: 'It expires in {{ $value | humanizeDuration }}. Latchkey could neither renew nor replace it.'
+          description: 'It expires in {{ $value | humanizeDuration }}. Latchkey could neither renew nor replace it. Check the policy and the store.'
       - alert: LatchkeyCertificateAuthorityExpiring
         expr: latchkey_certificate_ca_remaining_seconds < latchkey_certificate_ca_notice_seconds
         labels:
