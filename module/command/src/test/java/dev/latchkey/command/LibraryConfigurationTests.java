@@ -85,6 +85,22 @@ class LibraryConfigurationTests {
   }
 
   @Test
+  void leavesTheAtSignsOfAnImportThatIsNotFiltered() {
+    web.resource("application.properties", "spring.config.import=classpath:db.properties");
+    db.resource("db.properties", "latchkey.sealed-file=@a@b.sealed");
+
+    assertThat(run("check", 1)).contains("@a@b.sealed");
+  }
+
+  @Test
+  void takesNoPathFromANameThatOtherApplicationsMayShare() {
+    web.resource("application.yml", "a.password: Zk48qLp2");
+    db.resource("application.properties", "spring.application.name=shop");
+
+    assertThat(run("migrate", 0)).contains("secret/web#a.password", "named after the directory");
+  }
+
+  @Test
   void warnsOfATemplateInALibrary() {
     run(INIT, 0);
     db.file("build.gradle", "processResources { expand(project.properties) }")

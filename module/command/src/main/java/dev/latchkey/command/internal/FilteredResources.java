@@ -48,7 +48,9 @@ final class FilteredResources extends DefaultResourceLoader {
     Resource found = super.getResource(location);
     try {
       if (found instanceof ClassPathResource resource) {
-        return inLibrary(resource.getPath())
+        // Boot's parent filters only application*, but other YAML with @name@ needs a filter too
+        boolean filters = resource.getPath().matches("(?:.*/)?application[^/]*|.*\\.ya?ml");
+        return inLibrary(resource.getPath(), filters)
             .orElseGet(() -> new Limited(resource.getPath(), getClassLoader()));
       }
       if (!(found instanceof FileUrlResource)) {
@@ -57,20 +59,20 @@ final class FilteredResources extends DefaultResourceLoader {
       // the application's resources represent its whole class path
       Path own = ApplicationResources.in(project, "");
       Path file = found.getFile().toPath();
-      Resource plain = new Filtered(project.resolve(file), project);
+      Resource plain = new Filtered(project.resolve(file), project, true);
       return file.startsWith(own)
-          ? inLibrary(own.relativize(file).toString().replace('\\', '/')).orElse(plain)
+          ? inLibrary(own.relativize(file).toString().replace('\\', '/'), true).orElse(plain)
           : plain;
     } catch (IOException ex) {
       return found; // which does not exist
     }
   }
 
-  private Optional<Resource> inLibrary(String name) throws IOException {
+  private Optional<Resource> inLibrary(String name, boolean filters) throws IOException {
     Path module = resources.moduleOf(name);
     return module.equals(project)
         ? Optional.empty()
-        : Optional.of(new Filtered(ApplicationResources.in(module, name), module));
+        : Optional.of(new Filtered(ApplicationResources.in(module, name), module, filters));
   }
 
   /** The file that was opened last, which is the one that Spring Boot failed to parse. */
@@ -101,10 +103,12 @@ final class FilteredResources extends DefaultResourceLoader {
   private final class Filtered extends FileUrlResource {
 
     private final Path module;
+    private final boolean filters;
 
-    private Filtered(Path file, Path module) throws IOException {
+    private Filtered(Path file, Path module, boolean filters) throws IOException {
       super(file.toUri().toURL());
       this.module = module;
+      this.filters = filters;
     }
 
     @Override
@@ -113,7 +117,8 @@ final class FilteredResources extends DefaultResourceLoader {
       lastRead = (file.startsWith(module) ? project.relativize(file) : file).toString();
       // any byte is a character in ISO 8859-1
       String text = new String(FileLimit.read(super.getInputStream(), lastRead), ISO_8859_1);
-      return new ByteArrayInputStream(filtered(text, module).getBytes(ISO_8859_1));
+      return new ByteArrayInputStream(
+          (filters ? filtered(text, module) : text).getBytes(ISO_8859_1));
     }
   }
 

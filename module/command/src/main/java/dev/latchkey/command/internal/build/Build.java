@@ -59,7 +59,7 @@ public final class Build {
   }
 
   /** The directories of the other modules on the project's runtime class path. */
-  public List<Path> runtimeModules() throws IOException {
+  public List<Path> runtimeModules() {
     return runtime().certain();
   }
 

@@ -93,6 +93,12 @@ final class BuildModules {
   }
 
   private List<ModuleDependency> declaredBy(Path module, boolean isApplication) {
+    GradleBuild.unreadable(module)
+        .map(
+            it ->
+                it
+                    + " cannot be read, so the command may miss modules and their configuration. Check its permissions.")
+        .forEach(warnings::add);
     return poms.containsKey(module)
         ? new MavenDependencies(MavenBuild.in(module), this::find).list(isApplication)
         : GradleModules.around(module)
@@ -185,17 +191,27 @@ final class BuildModules {
 
   private Optional<Path> find(String group, String artifact) {
     return poms.entrySet().stream()
-        .filter(each -> names(group, artifact, each.getValue()))
+        .filter(each -> !artifact.isEmpty())
+        .filter(
+            each ->
+                hasGroup(group, each.getValue())
+                    && artifactOf(each.getKey(), each.getValue()).equals(artifact))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
-  private static boolean names(String wanted, String artifact, Element pom) {
+  private static String artifactOf(Path module, Element pom) {
+    String name = text(pom, "artifactId").orElse("");
+    return name.contains("${")
+        ? children(pom, "artifactId").map(MavenBuild.in(module)::textOf).findFirst().orElse(name)
+        : name;
+  }
+
+  private static boolean hasGroup(String wanted, Element pom) {
     Optional<String> group =
         text(pom, "groupId")
             .or(() -> children(pom, "parent").findFirst().flatMap(it -> text(it, "groupId")));
-    return Optional.of(artifact).equals(text(pom, "artifactId"))
-        && ((wanted + group.orElse("")).contains("${") || wanted.equals(group.orElse("")));
+    return (wanted + group.orElse("")).contains("${") || wanted.equals(group.orElse(""));
   }
 
   private static Stream<Path> upFrom(Path directory) {

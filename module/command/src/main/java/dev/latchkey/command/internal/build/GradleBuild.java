@@ -60,6 +60,16 @@ record GradleBuild(String text) {
   private static final int MAX_WORDS = 100;
 
   static GradleBuild in(Path directory) {
+    return new GradleBuild(
+        files(directory).map(GradleBuild::withoutComments).collect(joining("\n")));
+  }
+
+  static Stream<Path> unreadable(Path directory) {
+    return files(directory)
+        .filter(it -> Files.exists(it) && !(Files.isRegularFile(it) && Files.isReadable(it)));
+  }
+
+  private static Stream<Path> files(Path directory) {
     Path root =
         withParents(directory)
             .filter(
@@ -68,12 +78,9 @@ record GradleBuild(String text) {
                         || Files.exists(each.resolve("settings.gradle.kts")))
             .findFirst()
             .orElse(directory);
-    return new GradleBuild(
-        withParents(directory)
-            .takeWhile(each -> each.startsWith(root))
-            .flatMap(each -> FILES.stream().map(each::resolve))
-            .map(GradleBuild::withoutComments)
-            .collect(joining("\n")));
+    return withParents(directory)
+        .takeWhile(each -> each.startsWith(root))
+        .flatMap(each -> FILES.stream().map(each::resolve));
   }
 
   Optional<String> bootVersion() {

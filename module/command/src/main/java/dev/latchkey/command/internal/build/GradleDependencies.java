@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /** Reads which projects the scripts of a Gradle module put on its runtime class path. */
 record GradleDependencies(GradleModules build, Consumer<String> warnings) {
 
+  private static final String RUNTIME = "implementation|api|runtimeOnly|compile|runtime";
+
   /**
    * Has no group if the script computes the name. A platform or a project's task is not a library.
    */
@@ -27,11 +29,16 @@ record GradleDependencies(GradleModules build, Consumer<String> warnings) {
       Pattern.compile("\\bmodule\\s*[:=]\\s*[\"']([\\w.-]+)|(?i:transitive)\\s*[=(]?\\s*false");
 
   List<ModuleDependency> of(Path module) {
+    if (build.computedBlocks().stream()
+        .flatMap(each -> GradleBuild.statements(each, RUNTIME).stream())
+        .anyMatch(PROJECT.asPredicate())) {
+      warnings.accept(
+          "the Gradle script of %s computes the projects of a configure block, so the command may miss modules and their configuration. Declare dependencies on projects in each module's own script."
+              .formatted(build.root()));
+    }
     List<ModuleDependency> found = new ArrayList<>();
     for (String statement :
-        GradleBuild.statements(
-            GradleModules.configurationOf(module),
-            "implementation|api|runtimeOnly|compile|runtime")) {
+        GradleBuild.statements(GradleModules.configurationOf(module), RUNTIME)) {
       Set<String> exclusions =
           EXCLUSION
               .matcher(statement)

@@ -25,9 +25,14 @@ record GradleModules(Path root, String settings) {
 
   private static final String PROJECT = "project\\s*\\(\\s*[\"']:?([\\w.:-]+)[\"']\\s*\\)";
 
-  /** With such a block, the root's script configures other projects. */
+  /** The arguments of {@code configure}, if they name the projects. */
+  private static final String LIST =
+      "\\s*\\((?:[\\s\\[\\],]|listOf\\(|(?:sub|all)projects|" + PROJECT + ")++\\)+";
+
+  /** With such a block, a script configures other projects. */
   private static final Pattern BLOCK =
-      Pattern.compile("(?m)^[ \\t]*(?:" + PROJECT + "|subprojects|(allprojects))\\s*\\{");
+      Pattern.compile(
+          "(?m)^[ \\t]*(?:" + PROJECT + "|(?:sub|all)projects|configure" + LIST + ")\\s*\\{");
 
   private static final Pattern DIRECTORY =
       Pattern.compile(
@@ -93,6 +98,11 @@ record GradleModules(Path root, String settings) {
     return Stream.concat(Stream.of(root), included).filter(Files::isDirectory).distinct().toList();
   }
 
+  /** The blocks of the root's script that configure a computed list of projects. */
+  List<String> computedBlocks() {
+    return GradleBuild.statements(scriptsFor(root), "configure");
+  }
+
   private Stream<Path> withScript() {
     return Directories.forModules(root)
         .filter(each -> buildScript(each).isPresent() && !each.endsWith("buildSrc"))
@@ -125,9 +135,10 @@ record GradleModules(Path root, String settings) {
         depth += script.charAt(end) == '{' ? 1 : script.charAt(end) == '}' ? -1 : 0;
       }
       boolean isForModule =
-          block.group(1) != null
-              ? directory(block.group(1)).equals(module)
-              : block.group(2) != null || !module.equals(owner);
+          block.group().contains("allprojects")
+              || (block.group().contains("subprojects") && !module.equals(owner))
+              || GradleBuild.literals(block.group())
+                  .anyMatch(it -> directory(it.replaceFirst("^:", "")).equals(module));
       parts.append(partsFor(module, owner, script.substring(block.end(), end), isForModule));
     }
     return parts + (applies ? script.substring(end) : "");

@@ -7,12 +7,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
-/** Finds the lines of libraries that compete with a new line of the application. */
-record LibraryLines(Project project, ConfigurableEnvironment environment) {
+/** Finds the lines of libraries that compete with a line of the application. */
+public record LibraryLines(Project project, ConfigurableEnvironment environment) {
+
+  /** The application's name, unless only a library sets it, which other applications may share. */
+  public Optional<String> ownName() {
+    String name = "spring.application.name";
+    if (!define(name)) {
+      return Optional.ofNullable(environment.getProperty(name));
+    }
+    return environment.getPropertySources().stream()
+        .filter(it -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(it))
+        .filter(it -> it.containsProperty(name) && defining(name, it).isEmpty())
+        .findFirst()
+        .map(it -> environment.resolveRequiredPlaceholders(String.valueOf(it.getProperty(name))));
+  }
 
   boolean define(String name) {
     return environment.getPropertySources().stream().anyMatch(it -> defining(name, it).isPresent());

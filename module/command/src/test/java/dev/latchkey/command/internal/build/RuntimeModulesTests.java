@@ -48,6 +48,8 @@ class RuntimeModulesTests {
 
   @ParameterizedTest
   @CsvSource({
+    "build.gradle, 'configure([project(\":api\"), project(\":apps:web\")]) { %s }'",
+    "build.gradle, configure(subprojects) { %s }",
     "apps/build.gradle, subprojects { %s }",
     "buildSrc/src/main/groovy/shop.app.gradle, %s"
   })
@@ -115,6 +117,36 @@ class RuntimeModulesTests {
 
     assertThat(names(web().runtimeModules())).isEqualTo("api db");
     assertThat(web().runtime().warnings()).isEmpty();
+  }
+
+  @Test
+  void warnsOfDependenciesForAComputedListOfProjects() throws IOException {
+    gradle("");
+    String script =
+        "configure(subprojects.findAll { it.name != 'db' }) { dependencies { api %s } }";
+    write("build.gradle", script.formatted("'a:b'") + "\ndependencies { api project(':db') }");
+    assertThat(web().runtime().warnings()).isEmpty();
+
+    write("build.gradle", script.formatted("project(':db')"));
+    assertThat(web().runtime().warnings()).singleElement().asString().contains("configure");
+  }
+
+  @Test
+  void warnsOfAScriptThatCannotBeRead() throws IOException {
+    gradle("implementation project(':db')");
+    Files.createDirectory(root.resolve("build.gradle"));
+
+    assertThat(web().runtime().warnings()).singleElement().asString().contains("cannot be read");
+  }
+
+  @Test
+  void findsAModuleWhoseNameHasAProperty() throws IOException {
+    maven("[${project.parent.artifactId}-db]", "", "");
+    write(
+        "db/pom.xml",
+        "<project><parent><artifactId>all</artifactId></parent><artifactId>${project.parent.artifactId}-db</artifactId></project>");
+
+    assertThat(names(web().runtimeModules())).isEqualTo("db");
   }
 
   @Test
