@@ -87,7 +87,7 @@ class LibraryConfigurationTests {
   @Test
   void leavesTheAtSignsOfAnImportThatIsNotFiltered() {
     web.resource("application.properties", "spring.config.import=classpath:db.properties");
-    db.resource("db.properties", "latchkey.sealed-file=@a@b.sealed");
+    db.resource("db.properties", "latchkey.sealed-file=classpath:@a@b.sealed");
 
     assertThat(run("check", 1)).contains("@a@b.sealed");
   }
@@ -98,6 +98,17 @@ class LibraryConfigurationTests {
     db.resource("application.properties", "spring.application.name=shop");
 
     assertThat(run("migrate", 0)).contains("secret/web#a.password", "named after the directory");
+  }
+
+  @Test
+  void givesTheEmbeddedStoreToAGroupForDevelopment() {
+    db.resource(
+        "application.properties", "spring.profiles.group.local=h2\nspring.profiles.group.dev=db");
+
+    run(INIT, 0);
+
+    assertThat(web.resource("application-local.yml")).content().contains("file");
+    assertThat(web.resource("application-dev.yml")).doesNotExist();
   }
 
   @Test
@@ -155,7 +166,7 @@ class LibraryConfigurationTests {
     web.resource("application.properties", "a.password=Zk48qLp2");
 
     assertThat(run(INIT, 0)).contains("Nothing to change");
-    assertThat(run("check", 0)).contains("db/src/main/resources/prod.sealed");
+    assertThat(run("check", 0)).containsPattern("db.src.main.resources.prod\\.sealed");
     assertThat(run("migrate --apply", 1)).contains("belongs to a library");
     assertThat(db.resource("prod.sealed")).content().hasLineCount(1);
   }

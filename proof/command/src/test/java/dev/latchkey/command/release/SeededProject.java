@@ -103,10 +103,6 @@ record SeededProject(
         Ignored.values()[seed % 5]);
   }
 
-  boolean shares(String line) {
-    return isLoginShared && login.contains(line);
-  }
-
   /** Writes the project. The mounts are lines for its main file. */
   void writeTo(Path directory, URI vault, List<String> mounts) throws IOException {
     List<String> main =

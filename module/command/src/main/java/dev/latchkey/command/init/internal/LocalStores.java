@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -105,11 +106,16 @@ record LocalStores(Project project, Profile deployed) {
     Set<String> names = new TreeSet<>(Profile.namesIn(project));
     names.removeIf(each -> !new ImportedProfiles(project).toActivate(each).contains(each));
     names.addAll(activeByDefault());
-    Binder.get(deployed.shared())
-        .bind("spring.profiles.group", Bindable.mapOf(String.class, String[].class))
-        .ifBound(groups -> names.addAll(groups.keySet()));
+    names.addAll(groups());
     names.remove("default");
     return names;
+  }
+
+  private Set<String> groups() {
+    return Binder.get(deployed.shared())
+        .bind("spring.profiles.group", Bindable.mapOf(String.class, String[].class))
+        .orElseGet(Map::of)
+        .keySet();
   }
 
   /** A line would take precedence over the Vault that a variable names, here or on a server. */
@@ -121,7 +127,9 @@ record LocalStores(Project project, Profile deployed) {
   }
 
   private boolean exists(String profile) {
-    return Profile.namesIn(project).contains(profile) || activeByDefault().contains(profile);
+    return Profile.namesIn(project).contains(profile)
+        || activeByDefault().contains(profile)
+        || groups().contains(profile);
   }
 
   private Optional<Profile> development() {
