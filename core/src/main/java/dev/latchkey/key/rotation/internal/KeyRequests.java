@@ -106,7 +106,7 @@ record KeyRequests(
     return keys.stream().filter(key -> block(KeyAction.DESTROY, key, now) == null).toList();
   }
 
-  /** What prevents the end of a key, apart from its data and its uses. */
+  /** What prevents an action on a key, apart from its data and its uses. */
   private Step.@Nullable Block block(KeyAction action, long key, Instant now) {
     return steps
         .planner(now)

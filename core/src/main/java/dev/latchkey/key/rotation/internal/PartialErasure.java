@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has been erased of a key, and what is left to an operator. Joining the parts gives the
+ * The finished parts of an erasure, and those that need an operator. Joining the parts gives the
  * operator all commands in one round.
  */
 record PartialErasure(Erased erased, @Nullable OperatorNeededException left) {

@@ -104,7 +104,7 @@
  *
  * <p>All keys whose destruction is requested are counted at one generation, and removed in one
  * write, so that they share a fence. Any other write after the first step uses up the new
- * key-encryption key, which is why {@link Rewrapper} lets a destruction go first.
+ * key-encryption key, which is why {@link Rewrapper} waits for a destruction.
  *
  * <p>A key file ({@code latchkey.kms.type=file}) holds only one key, which is not replaced and
  * still opens old documents. The receipt then says so. A signing key in a KMS is destroyed in that
