@@ -179,6 +179,7 @@ class GoToProductionIntegrationTests {
     JdbcClient database = JdbcClient.create(database(profile));
 
     RestClient application = server.serve("java -jar shop.jar");
+    Awaitility.await().until(() -> server.log().contains("index-unguarded"));
     assertThat(server.log()).containsOnlyOnce("action=reencrypt");
     for (String line : section.first("sh").lines().toList()) {
       guide.printed.append(server.type(line.replace("/mnt/backups", backups.toString()), 0));

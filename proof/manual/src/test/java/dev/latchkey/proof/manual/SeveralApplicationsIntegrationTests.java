@@ -147,7 +147,7 @@ class SeveralApplicationsIntegrationTests {
 
     StringBuilder firstRound = new StringBuilder();
     for (String line : repair.first("sh").lines().toList()) {
-      firstRound.append(build.act(line).out());
+      firstRound.append(build.act(line).exitingWith(4));
     }
     assertThat(firstRound).contains("4711");
     assertThat(build.database.sql("delete from customer where id = 4711").update()).isOne();

@@ -104,7 +104,7 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
         .reduce((first, second) -> first + "; " + second)
         .map(
             reason ->
-                "%s maps %s without the same keys (%s). If both use one database, share the keys before you deploy, or reads fail and duplicates get in: see %s."
+                "%s maps %s without the same keys (%s). If both use one database, share the keys before you deploy: see %s."
                     .formatted(
                         sibling, String.join(", ", reasons.keySet()), reason, Sibling.MANUAL));
   }

@@ -19,8 +19,7 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
   Stream<String> lines(Predicate<AttributeDescription> hasModeProperty) {
     List<String> lines = new ArrayList<>(pause.space());
     if (pause.createsStore()) {
-      lines.add(
-          "The migration creates the keysets' table. If one has existed, restore it instead.");
+      lines.add("If the keysets' table has existed before, restore it.");
     }
     if (plan.takesTextForValues(Stage.ENCRYPT)) {
       lines.add("If other code has encrypted these rows, declare @Formerly(converter).");

@@ -73,11 +73,15 @@ record DependentRules(Examination table, TypeRules types) {
     long widest = table.ddl().widestIndexed();
     if (isWhole && needs.size() > widest) {
       table.add(
-          column,
-          Weight.CAVEAT,
-          ("Column %s no longer takes values of more than %s bytes while it has a database"
-                  + " index such as %s. Drop its indexes after step 5")
-              .formatted(needs, needs.plaintextIn(widest), index.name()));
+          Finding.of(
+                  needs,
+                  Weight.CAVEAT,
+                  ("Column %s no longer takes values of more than %s bytes while it has a database"
+                          + " index such as %s. Drop its indexes after step 5")
+                      .formatted(needs, needs.plaintextIn(widest), index.name()))
+              .leaving(
+                  "Its database index limits values to %s bytes"
+                      .formatted(needs.plaintextIn(widest))));
     } else if (!isWhole
         && index.covers(column.name())
         && !index.isUnique()
