@@ -307,7 +307,7 @@ final class Action {
       case DESTROY -> end.destroy();
       default -> throw new IllegalArgumentException(request.action());
     }
-    return batch.report(openProblems(), digest());
+    return batch.report(openProblems(), digest()::lines);
   }
 
   private Report act(ActionRequest request) throws InterruptedException {

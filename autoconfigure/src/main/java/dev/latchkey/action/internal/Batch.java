@@ -281,7 +281,7 @@ final class Batch {
   }
 
   /** The result of all items. Its exit code is theirs, or asks for attention if theirs differ. */
-  Report report(List<Problem> problems, ProblemDigest digest) {
+  Report report(List<Problem> problems, Function<List<Problem>, List<String>> layout) {
     Map<String, Performed> keysets = new TreeMap<>();
     results.forEach(
         (name, own) ->
@@ -305,7 +305,7 @@ final class Batch {
                 ? null
                 : command(request.action(), request.name(), Option.COMPROMISED)));
     paragraphs.add(
-        String.join("\n", digest.lines(problems.stream().filter(this::isUntold).toList()))
+        String.join("\n", layout.apply(problems.stream().filter(this::isUntold).toList()))
             .stripTrailing());
     notes.addAll(lastNotes);
     paragraphs.addAll(notes);
