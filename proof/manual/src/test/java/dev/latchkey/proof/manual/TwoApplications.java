@@ -108,8 +108,6 @@ final class TwoApplications implements AutoCloseable {
           spring.main.web-application-type=none
           spring.profiles.group.prod=db
           spring.profiles.group.dev=db
-          latchkey.refresh.interval=1s
-          latchkey.rotation.drain=0s
           """
               .formatted(each));
       append(
@@ -228,6 +226,8 @@ final class TwoApplications implements AutoCloseable {
     Properties deployment = new Properties();
     deployment.load(new StringReader(credentials.getOrDefault(name, "")));
     deployment.setProperty("user.home", home.toString());
+    deployment.setProperty("latchkey.refresh.interval", "1s");
+    deployment.setProperty("latchkey.rotation.drain", "0s");
     environment
         .getPropertySources()
         .addFirst(new PropertiesPropertySource("deployment", deployment));
