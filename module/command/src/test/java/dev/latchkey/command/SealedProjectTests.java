@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.sealed.internal.MasterKey;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,18 @@ class SealedProjectTests {
     shop.variables.put("HOME", home.resolveSibling("another").toString());
     assertThat(shop.fails("secret rekey --key-file", home.resolve("third.key")))
         .contains("inside the project");
+  }
+
+  @Test
+  void recognizesAHomeDirectoryBehindASymbolicLink(@TempDir Path links) throws IOException {
+    Machine.requireUnix("symbolic links");
+    Files.createDirectory(home.resolve(".git"));
+    shop.useKey("first.key");
+    shop.variables.put("HOME", Files.createSymbolicLink(links.resolve("home"), home).toString());
+
+    shop.ok("secret rekey --key-file ~/new.key");
+
+    assertThat(home.resolve("new.key")).isNotEmptyFile();
   }
 
   @Test

@@ -28,11 +28,13 @@ public final class PrivateFiles {
           "The directory of %s does not exist".formatted(target), "Correct %s.".formatted(option));
     }
     Path application = project.directory().toRealPath();
+    Path home = project.usersPath("~/");
+    Path realHome = Files.exists(home) ? home.toRealPath() : home;
     Path root =
         Stream.iterate(application, Objects::nonNull, Path::getParent)
             .filter(each -> Files.exists(each.resolve(".git")))
             .findFirst()
-            .filter(each -> !project.usersPath("~/").startsWith(each))
+            .filter(each -> !realHome.startsWith(each))
             .orElse(application);
     if (directory.toRealPath().startsWith(root)) {
       throw new LatchkeyException(
