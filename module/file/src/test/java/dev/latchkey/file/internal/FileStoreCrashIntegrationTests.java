@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.secret.SecretValue;
-import dev.latchkey.test.internal.ClassArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,11 +41,9 @@ class FileStoreCrashIntegrationTests {
 
   private final AtomicInteger kills = new AtomicInteger();
   private final AtomicInteger halfWritten = new AtomicInteger();
-  private ClassArchive archive;
 
   @Test
   void keepsEveryConfirmedWriteWhenKilledAtAnyTime(@TempDir Path root) throws Exception {
-    archive = StoreProcess.archive(Files.createDirectory(root.resolve("archive")));
     ExecutorService executor = Executors.newFixedThreadPool(LANES);
     try {
       List<Callable<@Nullable Void>> lanes = new ArrayList<>();
@@ -89,7 +86,7 @@ class FileStoreCrashIntegrationTests {
 
   private void killOnce(List<Store> stores, Random random) throws Exception {
     List<Path> roots = stores.stream().map(store -> store.root).toList();
-    try (StoreProcess process = StoreProcess.start(archive, "write", roots)) {
+    try (StoreProcess process = StoreProcess.startOneOfMany("write", roots)) {
       boolean started = random.nextInt(10) > 0;
       if (started) {
         for (int line = 1 + random.nextInt(MAX_WRITES); line >= 0; line--) {

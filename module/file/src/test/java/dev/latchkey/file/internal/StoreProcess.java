@@ -3,10 +3,10 @@ package dev.latchkey.file.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.test.internal.ClassArchive;
+import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,14 +23,8 @@ final class StoreProcess implements AutoCloseable {
     this.output = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
   }
 
-  /** Makes ready to start many of them. */
-  static ClassArchive archive(Path directory) throws Exception {
-    Path root = Files.createDirectory(directory.resolve("first"));
-    return ClassArchive.of(directory, StoreProgram.class.getName(), "write-once", root.toString());
-  }
-
   static StoreProcess start(String task, Path root) throws IOException {
-    return start(ClassArchive.NONE, task, List.of(root));
+    return start("umask 000", JavaProcess.of(), task, List.of(root));
   }
 
   /**
@@ -39,17 +33,16 @@ final class StoreProcess implements AutoCloseable {
    * @param blocks the size of the largest file, in units of 512 bytes
    */
   static StoreProcess startLimited(int blocks, String task, Path root) throws IOException {
-    return start("umask 000; ulimit -f " + blocks, ClassArchive.NONE, task, List.of(root));
+    return start("umask 000; ulimit -f " + blocks, JavaProcess.of(), task, List.of(root));
   }
 
-  static StoreProcess start(ClassArchive archive, String task, List<Path> roots)
-      throws IOException {
-    return start("umask 000", archive, task, roots);
+  static StoreProcess startOneOfMany(String task, List<Path> roots) throws IOException {
+    return start("umask 000", ClassArchive.java(), task, roots);
   }
 
   private static StoreProcess start(
-      String first, ClassArchive archive, String task, List<Path> roots) throws IOException {
-    ProcessBuilder java = archive.command(StoreProgram.class.getName(), task);
+      String first, ProcessBuilder java, String task, List<Path> roots) throws IOException {
+    java.command().addAll(List.of(StoreProgram.class.getName(), task));
     java.command().addAll(0, List.of("sh", "-c", first + "; exec \"$@\"", "sh"));
     roots.forEach(root -> java.command().add(root.toString()));
     return new StoreProcess(java.redirectError(ProcessBuilder.Redirect.DISCARD).start());

@@ -1,85 +1,117 @@
 package dev.latchkey.test.internal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.test.internal.process.JavaProcess;
+import dev.latchkey.test.internal.process.Programs;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Starts a program repeatedly in about half the time: a first run archives the classes that it
- * loads. Uses the class path of this process.
- *
- * @param options options of the JVM
+ * Shares loaded classes between the JVMs that a module's tests start with the same jars. The first
+ * JVMs list the classes that they load. Once two of them have ended, later ones start from an
+ * archive of those classes. Writing it costs about three starts, so it pays from about ten.
  */
-public record ClassArchive(List<String> options) {
+public final class ClassArchive {
 
-  /** Archives nothing, for a program that is started once. */
-  public static final ClassArchive NONE = new ClassArchive(List.of());
+  private static final int RECORDED_STARTS = 2;
+
+  /** The JVM replaces {@code %p} in the name of a list with this text and its process ID. */
+  private static final String LIST = "pid";
+
+  private ClassArchive() {}
+
+  /** See {@link #java(List)}. */
+  public static ProcessBuilder java(String... arguments) {
+    return java(List.of(arguments));
+  }
 
   /**
-   * Runs the program once, until it exits.
-   *
-   * @param directory directory of the archive
-   * @param program main class and arguments
+   * Like {@link JavaProcess#of(List)}, but not for {@code -jar}. The directories of the class path
+   * move behind its jars, since an archive covers only the jars at the beginning.
    */
-  public static ClassArchive of(Path directory, String... program) throws Exception {
-    List<String> options = List.of("-cp", classPath(directory));
+  public static ProcessBuilder java(List<String> arguments) {
+    ProcessBuilder java = JavaProcess.of(arguments);
+    List<String> command = java.command();
+    int classPath = command.indexOf("-cp") + 1;
+    List<String> entries = List.of(command.get(classPath).split(File.pathSeparator, -1));
+    List<String> jars = entries.stream().filter(each -> each.endsWith(".jar")).toList();
+    Set<String> ordered = new LinkedHashSet<>(jars);
+    ordered.addAll(entries);
+    command.set(classPath, String.join(File.pathSeparator, ordered));
+    try {
+      command.add(1, option(jars));
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+    return java;
+  }
+
+  private static synchronized String option(List<String> jars) throws IOException {
+    Path directory = directory(jars);
     Path archive = directory.resolve("classes.jsa");
-    List<String> command = new ArrayList<>(List.of("-XX:ArchiveClassesAtExit=" + archive));
-    command.addAll(options);
-    command.addAll(List.of(program));
-    Process process =
-        JavaProcess.of(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("first-run.log").toFile())
-            .start();
-    process.getOutputStream().close();
-    if (process.waitFor() != 0) {
-      throw new IllegalStateException(Files.readString(directory.resolve("first-run.log")));
-    }
-    List<String> archived = new ArrayList<>(List.of("-XX:SharedArchiveFile=" + archive));
-    archived.addAll(options);
-    return new ClassArchive(archived);
-  }
-
-  /** The command that starts a program: main class and arguments. */
-  public ProcessBuilder command(String... program) {
-    List<String> command = new ArrayList<>(options);
-    command.addAll(List.of(program));
-    return JavaProcess.of(command);
-  }
-
-  /** Replaces every directory by a jar, since only classes from jars can be archived. */
-  private static String classPath(Path directory) throws IOException {
-    List<String> entries = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      Path path = Path.of(entry).toAbsolutePath();
-      if (Files.isDirectory(path)) {
-        path = jar(path, directory.resolve("classes" + entries.size() + ".jar"));
+    if (!Files.exists(archive)) {
+      List<Path> lists = finishedLists(directory);
+      if (lists.size() < RECORDED_STARTS) {
+        return "-XX:DumpLoadedClassList=" + directory.resolve("%p");
       }
-      entries.add(path.toString());
+      Path classes = Files.write(Files.createTempFile(directory, "all", ".txt"), union(lists));
+      Path unfinished = Path.of(classes + ".jsa"); // another fork may write an archive too
+      Programs.run(
+          JavaProcess.of(
+              "-Xshare:dump",
+              "-XX:SharedClassListFile=" + classes,
+              "-XX:SharedArchiveFile=" + unfinished,
+              "-cp",
+              String.join(File.pathSeparator, jars)));
+      Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
     }
-    return String.join(File.pathSeparator, entries);
+    return "-XX:SharedArchiveFile=" + archive;
   }
 
-  private static Path jar(Path classes, Path jar) throws IOException {
-    try (OutputStream file = Files.newOutputStream(jar);
-        JarOutputStream output = new JarOutputStream(file);
-        Stream<Path> all = Files.walk(classes)) {
-      for (Path each : all.filter(Files::isRegularFile).toList()) {
-        output.putNextEntry(
-            new JarEntry(classes.relativize(each).toString().replace(File.separatorChar, '/')));
-        Files.copy(each, output);
-      }
+  /** An archive is valid only for its JDK, and until one of its jars is built again. */
+  private static Path directory(List<String> jars) throws IOException {
+    String inputs =
+        System.getProperty("java.vm.version")
+            + jars.stream().map(each -> each + new File(each).lastModified()).toList();
+    String name = UUID.nameUUIDFromBytes(inputs.getBytes(UTF_8)).toString();
+    return Files.createDirectories(Path.of("target", "class-archives", name).toAbsolutePath());
+  }
+
+  private static List<Path> finishedLists(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.startsWith(LIST))
+          .filter(name -> ProcessHandle.of(Long.parseLong(name.substring(LIST.length()))).isEmpty())
+          .map(directory::resolve)
+          .toList();
     }
-    return jar;
+  }
+
+  /**
+   * The classes and lambdas of the JDK's own class loaders, without the IDs that differ between
+   * lists. The last line of a killed JVM can be incomplete.
+   */
+  private static Set<String> union(List<Path> lists) throws IOException {
+    Set<String> union = new LinkedHashSet<>();
+    for (Path list : lists) {
+      String text = Files.readString(list, ISO_8859_1);
+      text.substring(0, text.lastIndexOf('\n') + 1)
+          .lines()
+          .filter(line -> !line.contains(" source: ") && !line.startsWith("@cp "))
+          .forEach(line -> union.add(line.replaceFirst(" id: \\d+$", "")));
+    }
+    return union;
   }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClassArchive;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,18 +36,39 @@ final class Machine implements AutoCloseable {
     this.directory = Files.createDirectories(home.resolve("shop"));
     Path bin = Files.createDirectory(home.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("vault"), BaoServer.binary().toAbsolutePath());
-    script(bin.resolve("java"), JavaProcess.of("-Duser.home=" + home, "-cp", "."));
-    script(
-        bin.resolve("latchkey"),
-        JavaProcess.of("-Duser.home=" + home, LatchkeyCommand.class.getName()));
+    install(
+        "latchkey",
+        "exec %s \"$@\"\n"
+            .formatted(
+                words(JavaProcess.of("-Duser.home=" + home, LatchkeyCommand.class.getName()))));
     variables.put("HOME", home.toString());
     variables.put("PATH", bin + ":" + System.getenv("PATH"));
   }
 
-  private static void script(Path file, ProcessBuilder java) throws IOException {
-    Files.writeString(
-        file, "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(String.join("' '", java.command())));
+  /** Writes the script again for each line, since a class archive may have become ready. */
+  private void installJava() throws IOException {
+    String user = "-Duser.home=" + home;
+    install(
+        "java",
+        """
+        [ "$1" = -jar ] || exec %s "$@"
+        shift
+        exec %s:"$1" %s "$@"
+        """
+            .formatted(
+                words(JavaProcess.of(user, "-cp", ".")),
+                words(ClassArchive.java(user, "-cp", Shop.libraries())),
+                JarLauncher.class.getName()));
+  }
+
+  private static String words(ProcessBuilder java) {
+    return "'" + String.join("' '", java.command()) + "'";
+  }
+
+  private void install(String name, String script) throws IOException {
+    Path file = Files.writeString(Files.createTempFile(home, name, ".sh"), "#!/bin/sh\n" + script);
     assertThat(file.toFile().setExecutable(true)).isTrue();
+    Files.move(file, home.resolve("bin").resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Runs a line, checks its exit code, and returns its output. */
@@ -79,6 +102,7 @@ final class Machine implements AutoCloseable {
   }
 
   private Process launch(String line, Path log) throws IOException {
+    installJava();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).directory(directory.toFile());
     shell.environment().clear();
     shell.environment().putAll(variables);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClassArchive;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.File;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class Shop implements AutoCloseable {
     }
     Path log = home.resolve("log");
     ProcessBuilder java =
-        JavaProcess.of(
+        ClassArchive.java(
             "-cp",
             classes + File.pathSeparator + libraries(),
             "-Duser.home=" + home,
