@@ -60,10 +60,11 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
-    <!-- That also makes the serial collector the default. Selecting it would conflict with a user's own choice. -->
     <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
     <!-- Without nodelay, the JDK's HTTP server delays each response on a reused connection by 40 ms. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+NeverActAsServerClassMachine -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${collector} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
+    <!-- A JVM refuses a second collector, so each variable that can select one has a profile that empties this. -->
+    <collector>-XX:+UseSerialGC</collector>
     <!-- Each process loads Spring and starts servers again. Only the profile 'full' is long enough for a second. -->
     <forkCount>1</forkCount>
     <forks-of-large-modules>1</forks-of-large-modules>
@@ -81,7 +82,6 @@
     <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
     <!-- The profile 'full' runs the 'slow' ones, which serve HTTP, load Spring repeatedly, or read all classes. -->
     <excludedGroups>mysql,thorough,slow</excludedGroups>
-    <nullaway>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.latchkey.annotation.RotatingKey</nullaway>
     <!-- By name, since each JDK adds categories to 'all'. -->
     <compiler-warnings>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,unchecked,varargs</compiler-warnings>
     <!-- Where tests record that the machine lacks their server. If it is empty, they fail instead. -->
@@ -413,22 +413,8 @@
               <arg>${compiler-warnings}</arg>
               <!-- Otherwise, the JVM generates classes for each shape of concatenation during startup. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${nullaway}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
               <path>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-configuration-processor</artifactId>
@@ -443,15 +429,11 @@
           </configuration>
           <executions>
             <execution>
-              <!-- NullAway and the processors are for main sources, and take seconds to load. -->
+              <!-- The processors are for main sources. -->
               <id>default-testCompile</id>
               <configuration>
                 <proc>none</proc>
                 <annotationProcessorPaths combine.self="override"/>
-                <compilerArgs combine.self="override">
-                  <arg>${compiler-warnings}</arg>
-                  <arg>-XDstringConcat=inline</arg>
-                </compilerArgs>
               </configuration>
             </execution>
           </executions>
@@ -620,7 +602,6 @@
         <!-- The rig of our own tests stays in the reactor, because POMs name it. -->
         <maven.main.skip>${maven.deploy.skip}</maven.main.skip>
         <enforcer.skip>true</enforcer.skip>
-        <nullaway>-XDnone</nullaway>
       </properties>
       <build>
         <pluginManagement>
@@ -629,21 +610,6 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <!-- Without Error Prone and NullAway. -->
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-configuration-processor</artifactId>
-                    <version>${spring-boot.version}</version>
-                  </path>
-                  <path>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-autoconfigure-processor</artifactId>
-                    <version>${spring-boot.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
               <executions>
                 <execution>
                   <id>default-testCompile</id>
@@ -687,7 +653,6 @@
       </activation>
       <properties>
         <enforcer.skip>true</enforcer.skip>
-        <nullaway>-XDnone</nullaway>
       </properties>
       <build>
         <pluginManagement>
@@ -696,21 +661,6 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <!-- Without Error Prone and NullAway. -->
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-configuration-processor</artifactId>
-                    <version>${spring-boot.version}</version>
-                  </path>
-                  <path>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-autoconfigure-processor</artifactId>
-                    <version>${spring-boot.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
               <executions>
                 <execution>
                   <id>default-testCompile</id>
@@ -795,9 +745,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds all integration tests, and Error Prone's default checks for the files that .mvn/lint-exempt.txt does
-           not name. They get a compilation of their own: excluding paths from the regular one would turn off NullAway
-           for them. -->
+      <!-- Adds all integration tests, and the checks that use internals of the compiler: the formatter, NullAway and
+           Error Prone. Other builds must not depend on those, or the next JDK would break them. -->
       <id>full</id>
       <modules>
         <module>.mvn/all-modules</module>
@@ -809,6 +758,27 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jdk-of-the-checks</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17,26)</version>
+                      <message>The profile 'full' supports JDK 17 to 25, but Maven runs on ${java.version}. Its checks use internals of the compiler. Set JAVA_HOME to a supported JDK, or run: mvn verify</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -829,6 +799,11 @@
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
                 <version>${errorprone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
               </dependency>
             </dependencies>
             <executions>
@@ -1111,6 +1086,39 @@
       </activation>
       <properties>
         <google-java-format.version>1.30.0</google-java-format.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>collector-from-java-tool-options</id>
+      <activation>
+        <property>
+          <name>env.JAVA_TOOL_OPTIONS</name>
+        </property>
+      </activation>
+      <properties>
+        <collector/>
+      </properties>
+    </profile>
+    <profile>
+      <id>collector-from-jdk-java-options</id>
+      <activation>
+        <property>
+          <name>env.JDK_JAVA_OPTIONS</name>
+        </property>
+      </activation>
+      <properties>
+        <collector/>
+      </properties>
+    </profile>
+    <profile>
+      <id>collector-from-java-options</id>
+      <activation>
+        <property>
+          <name>env._JAVA_OPTIONS</name>
+        </property>
+      </activation>
+      <properties>
+        <collector/>
       </properties>
     </profile>
     <profile>

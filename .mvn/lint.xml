@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Runs Error Prone's default checks on the main and test sources of one module, except for exempt files. -->
+<!-- Checks one module: NullAway its main sources, and Error Prone its main and test sources, except for exempt files. -->
 <project name="lint" default="lint">
   <dirname property="lint.settings" file="${ant.file.lint}"/>
   <dirname property="lint.root" file="${lint.settings}"/>
@@ -27,19 +27,27 @@
            classpathref="maven.plugin.classpath" includeAntRuntime="false" release="${maven.compiler.release}">
       <compilerarg value="-proc:none"/>
     </javac>
+    <presetdef name="check">
+      <javac srcdir="${lint.root}" sourcepath="" includeDestClasses="false" includeAntRuntime="false"
+             createMissingPackageInfoClass="false" release="${maven.compiler.release}" encoding="UTF-8" debug="true"
+             destdir="${project.build.directory}/lint" compiler="SharedErrorProne">
+        <compilerclasspath location="${project.build.directory}/lint-compiler"/>
+        <include name="${lint.module}/src/main/java/**/*.java"/>
+        <compilerarg line="-Xlint:-removal,-options -parameters -proc:none --should-stop=ifNoError=FLOW"/>
+        <compilerarg line="-XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true"/>
+      </javac>
+    </presetdef>
+    <check taskname="nullaway" classpathref="maven.compile.classpath">
+      <compilerarg value="-Xep:NullAway:ERROR"/>
+      <compilerarg value="-XepOpt:NullAway:OnlyNullMarked=true"/>
+      <compilerarg value="-XepOpt:NullAway:ExcludedFieldAnnotations=dev.latchkey.annotation.RotatingKey"/>
+    </check>
     <!-- A package can have a package-info.java among both kinds of sources, which javac warns of. -->
-    <javac srcdir="${lint.root}" sourcepath="" destdir="${project.build.directory}/lint"
-           excludesfile="${lint.settings}/lint-exempt.txt" excludes="**/package-info.java,${lint.moved}"
-           classpathref="maven.test.classpath" includeDestClasses="false" includeAntRuntime="false"
-           release="${maven.compiler.release}" encoding="UTF-8" debug="true" taskname="lint"
-           compiler="SharedErrorProne">
-      <compilerclasspath location="${project.build.directory}/lint-compiler"/>
-      <include name="${lint.module}/src/main/java/**/*.java"/>
+    <check taskname="lint" classpathref="maven.test.classpath"
+           excludesfile="${lint.settings}/lint-exempt.txt" excludes="**/package-info.java,${lint.moved}">
       <include name="${lint.module}/src/test/java/**/*.java"/>
-      <compilerarg line="-Werror -Xlint:-removal,-options -parameters -proc:none"/>
-      <compilerarg line="-XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true"/>
       <!-- As warnings, all findings are reported, and not only those of the first file with an error. -->
-      <compilerarg value="-XepAllErrorsAsWarnings"/>
-    </javac>
+      <compilerarg line="-Werror -XepAllErrorsAsWarnings"/>
+    </check>
   </target>
 </project>

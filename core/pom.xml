@@ -186,7 +186,7 @@
               <outputFormats>HTML,XML</outputFormats>
               <threads>2</threads>
               <!-- Each class gets a JVM of its own, which lives for seconds. -->
-              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+NeverActAsServerClassMachine,-XX:MetaspaceSize=256m,-Xmn64m,-Xmx512m</jvmArgs>
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:MetaspaceSize=256m,-Xmn64m,-Xmx512m</jvmArgs>
             </configuration>
             <executions>
               <execution>

@@ -1,4 +1,6 @@
 import com.google.errorprone.ErrorProneJavaCompiler;
+import com.google.errorprone.scanner.ScannerSupplier;
+import com.uber.nullaway.NullAway;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +12,8 @@ import org.apache.tools.ant.taskdefs.compilers.DefaultCompilerAdapter;
 import org.apache.tools.ant.types.Commandline;
 
 /**
- * Compiles with the Error Prone on Ant's class path. As a plugin of javac, it would be loaded again
- * for each module, which takes longer than most modules' checks.
+ * Compiles with the Error Prone and NullAway on Ant's class path. As plugins of javac, they would
+ * be loaded again for each module, which takes longer than most modules' checks.
  */
 public final class SharedErrorProne extends DefaultCompilerAdapter {
 
@@ -19,7 +21,10 @@ public final class SharedErrorProne extends DefaultCompilerAdapter {
   public boolean execute() {
     List<String> options =
         List.of(setupModernJavacCommandlineSwitches(new Commandline()).getArguments());
-    JavaCompiler compiler = new ErrorProneJavaCompiler();
+    JavaCompiler compiler =
+        getJavac().getTaskName().equals("nullaway")
+            ? new ErrorProneJavaCompiler(ScannerSupplier.fromBugCheckerClasses(NullAway.class))
+            : new ErrorProneJavaCompiler();
     StringWriter findings = new StringWriter();
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {

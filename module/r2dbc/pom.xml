@@ -49,20 +49,25 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- BlockHound instruments native methods. -->
-          <argLine>${argLine} -XX:+AllowRedefinitionToAddDeleteMethods</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
+    <profile>
+      <!-- BlockHound needs this option to instrument native methods. It is deprecated, so a later JDK may refuse it. -->
+      <id>blockhound</id>
+      <activation>
+        <jdk>[17,26)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <argLine>${argLine} -XX:+AllowRedefinitionToAddDeleteMethods</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>test-dependencies</id>
       <activation>
