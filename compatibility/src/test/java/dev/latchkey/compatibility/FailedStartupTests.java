@@ -69,6 +69,7 @@ final class FailedStartupTests {
         arguments(LoadedFile.class, PEM, FORM),
         arguments(LoadedFile.class, JSON, FORM),
         arguments(Pair.class, "user:canary77", "For input string: \"******\""),
+        arguments(Pair.class, "user:canary", "For input string: \"******\""),
         arguments(Analyzed.class, "canary", "****** does not begin with sk_"),
         arguments(Rejected.class, "first,canary7", "the secret of app.secret"));
   }

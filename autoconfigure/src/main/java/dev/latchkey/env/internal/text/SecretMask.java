@@ -36,10 +36,8 @@ public final class SecretMask {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
       BitSet positions = runs(secret, message);
-      pieces(secret)
-          .map(String::trim)
-          .filter(piece -> !piece.isEmpty() && piece.length() < RUN && message.contains(piece))
-          .flatMap(piece -> delimited(piece).matcher(message).results())
+      pieces(secret, message)
+          .flatMap(piece -> piece.matcher(message).results())
           .forEach(match -> positions.set(match.start(), match.end()));
       if (!positions.isEmpty()) {
         found.add(secret);
@@ -60,20 +58,32 @@ public final class SecretMask {
     return found;
   }
 
-  /** Of a URL or a pair, a part counts unless it is a word or as short as a port. */
-  private static Stream<String> pieces(String secret) {
-    Stream<String> elements = Pattern.compile("[,\\n]").splitAsStream(secret);
-    Stream<String> parts =
-        Pattern.compile("[,;:@=&|/\\s\"]")
-            .splitAsStream(secret)
-            .filter(part -> part.length() >= SHORTEST_PART && !part.matches(WORD));
-    return Stream.concat(Stream.of(secret), Stream.concat(elements, parts));
+  /** Of a URL or a pair, a part that is a word or as short as a port counts only between quotes. */
+  private static Stream<Pattern> pieces(String secret, String message) {
+    Stream<String> elements = Stream.concat(Stream.of(secret), Stream.of(secret.split("[,\\n]")));
+    Stream<String> parts = Stream.of(secret.split("[,;:@=&|/\\s\"]"));
+    return Stream.concat(
+        shortOnesIn(message, elements).map(SecretMask::delimited),
+        shortOnesIn(message, parts)
+            .map(
+                it ->
+                    it.length() < SHORTEST_PART || it.matches(WORD) ? quoted(it) : delimited(it)));
+  }
+
+  private static Stream<String> shortOnesIn(String message, Stream<String> pieces) {
+    return pieces
+        .map(String::trim)
+        .filter(piece -> !piece.isEmpty() && piece.length() < RUN && message.contains(piece));
+  }
+
+  private static Pattern quoted(String piece) {
+    return Pattern.compile("(?<=['\"])" + Pattern.quote(piece) + "(?=['\"])");
   }
 
   private static Pattern delimited(String piece) {
     String text = Pattern.quote(piece);
     if (piece.length() < SHORTEST_UNQUOTED) {
-      return Pattern.compile("(?<=['\"])" + text + "(?=['\"])");
+      return quoted(piece);
     }
     if (piece.matches(WORD)) {
       return Pattern.compile("(?<!\\w|[a-z][.-])" + text + "(?!\\w|[.-][a-z])");
