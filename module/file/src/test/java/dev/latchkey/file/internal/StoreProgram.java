@@ -40,10 +40,10 @@ final class StoreProgram {
         stores.add(StoreFixture.in(Path.of(arguments[i])).open());
       }
       answers.println("open");
-      switch (arguments[0]) {
-        case "write" -> write(stores, answers, Long.MAX_VALUE);
-        case "write-once" -> write(stores, answers, 1);
-        default -> System.in.read();
+      if (arguments[0].equals("write")) {
+        write(stores, answers);
+      } else {
+        System.in.read();
       }
       stores.forEach(FileStore::close);
     } catch (CompletionException ex) {
@@ -53,14 +53,13 @@ final class StoreProgram {
     }
   }
 
-  private static void write(List<FileStore> stores, PrintStream answers, long writes) {
+  private static void write(List<FileStore> stores, PrintStream answers) {
     CompletableFuture<?>[] writers =
         IntStream.range(0, stores.size())
             .mapToObj(
                 i ->
                     CompletableFuture.runAsync(
-                        () -> write(stores.get(i), i, answers, writes),
-                        task -> new Thread(task).start()))
+                        () -> write(stores.get(i), i, answers), task -> new Thread(task).start()))
             .toArray(CompletableFuture[]::new);
     CompletableFuture.allOf(writers).join();
   }
@@ -69,13 +68,13 @@ final class StoreProgram {
     return "content %d ".formatted(generation).repeat((int) (generation % 97) + 1);
   }
 
-  private static void write(FileStore store, int number, PrintStream answers, long writes) {
+  private static void write(FileStore store, int number, PrintStream answers) {
     long version = store.secrets().read(SECRET, null).map(SecretValue::version).orElse(0L);
     long generation = store.keysets().load(KEYSET).map(StoredDocument::generation).orElse(0L);
     if (generation > version) {
       version = writeSecret(store, version);
     }
-    for (long write = 0; write < writes; write++) {
+    while (true) {
       generation = store.keysets().save(KEYSET, content(generation + 1), generation).generation();
       version = writeSecret(store, version);
       answers.println(number + " " + generation);

@@ -48,6 +48,7 @@ public final class ClassArchive {
     List<String> jars = entries.stream().filter(each -> each.endsWith(".jar")).toList();
     Set<String> ordered = new LinkedHashSet<>(jars);
     ordered.addAll(entries);
+    ordered.remove(""); // after a final separator, which would add the working directory
     command.set(classPath, String.join(File.pathSeparator, ordered));
     try {
       command.add(1, option(jars));
