@@ -77,7 +77,8 @@ record DependentRules(Examination table, TypeRules types) {
                   needs,
                   Weight.CAVEAT,
                   ("Column %s no longer takes values of more than %s bytes while it has a database"
-                          + " index such as %s. Drop its indexes after step 5")
+                          + " index such as %s. After step 5, drop only the indexes on this column:"
+                          + " that name may then belong to its blind index")
                       .formatted(needs, needs.plaintextIn(widest), index.name()))
               .leaving(
                   "Its database index limits values to %s bytes"
