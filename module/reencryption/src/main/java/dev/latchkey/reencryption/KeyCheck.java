@@ -71,12 +71,9 @@ final class KeyCheck {
     try {
       database = data.database().flatMap(DatabaseName::get).orElse(null);
       data.rows().forEach(this::read);
-    } catch (RuntimeException ex) { // only our own messages are known to contain no value
+    } catch (Exception ex) {
       problems.add(
-          "The %s were not all counted: %s."
-              .formatted(
-                  data.what(),
-                  ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getName()));
+          "The %s were not all counted: %s.".formatted(data.what(), FailureCauses.reasonOf(ex)));
     }
     failed.forEach(
         (key, rows) -> problems.add("%s of the %s %s.".formatted(rows, data.what(), why(key))));

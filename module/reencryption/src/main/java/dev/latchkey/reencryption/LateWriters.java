@@ -57,7 +57,7 @@ final class LateWriters {
   void examine(JobState job, List<Reencryption<?>> data) {
     try {
       isUnique = isEarly(job) && data.stream().anyMatch(Reencryption::hasUniqueConstraint);
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       isUnique = true;
     }
   }

@@ -88,7 +88,7 @@ final class OpenFailures {
           }
         }
       }
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       logger.debug("Failed rows cannot be read again: {}", ex.getClass().getName());
     } finally {
       isChecking.set(false);

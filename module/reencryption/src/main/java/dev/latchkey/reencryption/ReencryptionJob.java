@@ -659,12 +659,14 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   private void run(JobState state, ReencryptionWork next) {
-    writers.examine(state, data.all());
-    next.fill(probeIndexes());
-    if (!next.fills().isEmpty()) {
-      wake(); // the rows soon no longer show that to other instances
-    }
-    next.run();
+    next.run(
+        () -> {
+          writers.examine(state, data.all());
+          next.fill(probeIndexes());
+          if (!next.fills().isEmpty()) {
+            wake(); // the rows soon no longer show that to other instances
+          }
+        });
     wake(); // report the end
   }
 

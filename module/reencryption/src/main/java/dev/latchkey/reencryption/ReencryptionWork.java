@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.jdbc.LaterColumn;
-import dev.latchkey.sql.internal.dialect.FailureCauses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,15 +62,20 @@ final class ReencryptionWork implements Runnable {
     this.failed = new FailedParts(earlier.position());
   }
 
-  /** Whatever happens is part of the progress. */
   @Override
   public void run() {
+    run(() -> {});
+  }
+
+  /** Whatever happens is part of the progress. Kotlin throws checked exceptions from any method. */
+  void run(Runnable preparation) {
     try {
-      List<Part<?>> parts = parts();
-      if (runAll(parts)) {
-        progress = progress.completed();
+      preparation.run();
+      if (!runAll(parts())) {
+        throw new CancellationException(); // by a stop, or else by the application's code
       }
-    } catch (RuntimeException ex) {
+      progress = progress.completed();
+    } catch (Throwable ex) {
       if (!stopped) {
         fail(ex);
       }
@@ -79,11 +84,8 @@ final class ReencryptionWork implements Runnable {
     }
   }
 
-  private void fail(RuntimeException ex) {
-    // only our own messages are known to contain no value
-    String reason =
-        (ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getName())
-            + FailureCauses.of(ex).map(", because "::concat).orElse("");
+  private void fail(Throwable ex) {
+    String reason = FailureCauses.reasonOf(ex);
     String fix =
         ex instanceof LatchkeyException known && known.getCause() == null
             ? ". " + known.action()
@@ -124,7 +126,7 @@ final class ReencryptionWork implements Runnable {
             String.join(", ", names));
       }
       return names;
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       logger.warn("The triggers of the {} are unknown: {}", rows.what(), ex.getClass().getName());
       return List.of();
     }
@@ -150,7 +152,7 @@ final class ReencryptionWork implements Runnable {
   }
 
   /** Hidden rows and tables that fail do not hold up the others, but the work is not complete. */
-  private boolean runAll(List<Part<?>> parts) {
+  private boolean runAll(List<Part<?>> parts) throws Exception {
     Position reached = failed.start();
     if (reached != null && !parts.isEmpty() && reached.equals(allVisibleDone())) {
       parts.forEach(each -> each.rows().hidden("read").ifPresent(ReencryptionWork::stillHidden));
@@ -173,7 +175,7 @@ final class ReencryptionWork implements Runnable {
         return false;
       }
     }
-    RuntimeException failure = failed.first();
+    Exception failure = failed.first();
     if (failure != null) {
       progress = progress.at(failed.listedIn(requireNonNull(progress.position())));
       throw failure;
@@ -188,7 +190,7 @@ final class ReencryptionWork implements Runnable {
   /** Returns false if the work is stopped. */
   private boolean attempt(List<Part<?>> parts, int place, Position position, SharedRows shared) {
     Part<?> part = parts.get(place);
-    RuntimeException first = failed.first();
+    Exception first = failed.first();
     if (first != null && failed.places().anyMatch(each -> waitsFor(part, parts.get(each)))) {
       failed.add(place, first);
       return true;
@@ -207,7 +209,7 @@ final class ReencryptionWork implements Runnable {
         gates.finish(part.rows(), part.data().decrypts());
       }
       return isComplete;
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       failed.add(place, ex);
       return !stopped;
     }
@@ -343,7 +345,7 @@ final class ReencryptionWork implements Runnable {
     private final @Nullable Set<Integer> earlier;
     private final @Nullable Position start;
     private final SortedSet<Integer> places = new TreeSet<>();
-    private @Nullable RuntimeException first;
+    private @Nullable Exception first;
 
     /**
      * @param reached where the previous attempt ended
@@ -370,7 +372,7 @@ final class ReencryptionWork implements Runnable {
       return first != null && earlier != null && !earlier.contains(place);
     }
 
-    void add(int place, RuntimeException failure) {
+    void add(int place, Exception failure) {
       places.add(place);
       if (first == null) {
         first = failure;
@@ -381,7 +383,7 @@ final class ReencryptionWork implements Runnable {
       return places.stream();
     }
 
-    @Nullable RuntimeException first() {
+    @Nullable Exception first() {
       return first;
     }
 

@@ -1,5 +1,6 @@
-package dev.latchkey.sql.internal.dialect;
+package dev.latchkey.reencryption;
 
+import dev.latchkey.LatchkeyException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says in words why a database has failed, since the messages of drivers can contain values. */
-public final class FailureCauses {
+final class FailureCauses {
 
   private static final int DEEPEST_CAUSE = 20;
 
@@ -39,8 +40,16 @@ public final class FailureCauses {
 
   private FailureCauses() {}
 
+  /** Why a run has failed. Only our own messages are known to contain no value. */
+  static String reasonOf(Throwable failure) {
+    return (failure instanceof LatchkeyException
+            ? failure.getMessage()
+            : failure.getClass().getName())
+        + of(failure).map(", because "::concat).orElse("");
+  }
+
   /** The cause as a clause; empty unless the failure has a well-known error of a database. */
-  public static Optional<String> of(Throwable failure) {
+  static Optional<String> of(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(DEEPEST_CAUSE)
         .flatMap(each -> each instanceof SQLException error ? wordsFor(error) : Stream.empty())
