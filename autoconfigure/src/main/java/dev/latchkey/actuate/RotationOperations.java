@@ -239,7 +239,7 @@ public final class RotationOperations {
           "Pause its run in %s, its owner.".formatted(keyset.status().id().owner()),
           null);
     }
-    RunPause pause = owner.data().pause(request.by());
+    RunPause pause = owner.data().runs().pause(request.by());
     KeysetStatus status = owner.status();
     return new RotationDescriptor.Performed(
         request.action(),

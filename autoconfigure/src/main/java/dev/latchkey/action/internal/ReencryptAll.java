@@ -45,7 +45,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
         continue;
       }
       each.refreshKeys(); // its key may have been replaced during an earlier run
-      isPaused |= reencrypt(each) && RunPause.holds(each.data().reencryptionStatus());
+      isPaused |= reencrypt(each) && RunPause.holds(each.data().runs().status());
     }
     if (keysets.stream().anyMatch(ReencryptAll::hasCompromisedKey)) {
       batch.next(

@@ -27,7 +27,7 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
 
   End await() throws InterruptedException {
     String shown = "";
-    boolean ignoresRate = keyset.data().reasonToIgnoreRate().isPresent();
+    boolean ignoresRate = keyset.data().runs().reasonToIgnoreRate().isPresent();
     int failures = 0;
     String rate = RunText.rate(keyset.data());
     if (!rate.isEmpty()) {
@@ -41,7 +41,9 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
             String.valueOf(status.problem()));
       }
       String progress =
-          StatusText.of(Objects.requireNonNull(status.reencryption()), keyset.data().rate());
+          StatusText.of(
+              Objects.requireNonNull(status.reencryption()),
+              keyset.data().runs().rate().orElse(null));
       if (!progress.equals(shown)) {
         System.err.println(Printable.text(progress)); // whatever the application's log level is
         shown = progress;

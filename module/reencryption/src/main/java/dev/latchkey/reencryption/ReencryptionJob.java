@@ -189,18 +189,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
-  public void start(String by) {
-    start(by, null);
-  }
-
-  @Override
   public void start(String by, @Nullable Long rate) {
     request(by, List.of(), rate);
-  }
-
-  @Override
-  public void decrypt(String by) {
-    decrypt(by, null);
   }
 
   @Override

@@ -84,7 +84,7 @@ class PausedRunTests {
     startSlowly();
     operator.pause("bob");
 
-    worker.start("bob");
+    worker.start("bob", null);
 
     assertThat(stored().isPaused()).isFalse();
     assertThat(stored().rate()).isOne();
@@ -105,7 +105,7 @@ class PausedRunTests {
 
   @Test
   void pausesNothingWhenTheEndIsStoredFirst() {
-    worker.start("alice");
+    worker.start("alice", null);
     store.beforeNextSave.set(() -> end(worker));
 
     assertThat(operator.pause("bob")).isEqualTo(RunPause.NO_RUN);
@@ -114,14 +114,14 @@ class PausedRunTests {
 
   @Test
   void staysPausedWhenTheEndIsReportedLater() throws Exception {
-    worker.start("alice");
+    worker.start("alice", null);
     thread(worker).join();
     store.beforeNextSave.set(() -> operator.pause("bob"));
 
     worker.step();
 
     assertThat(stored().isPaused()).isTrue();
-    operator.start("bob");
+    operator.start("bob", null);
     assertThat(end(operator).read()).isEqualTo(ROWS);
   }
 
@@ -148,7 +148,7 @@ class PausedRunTests {
     end(worker);
     assertThat(worker.rate()).contains(1_000_000L);
     assertThat(shelf.read).hasSize(ROWS);
-    operator.start("bob");
+    operator.start("bob", null);
     end(operator);
     assertThat(operator.rate()).contains(1_000_000L);
     operator.start("bob", 0L);
@@ -165,7 +165,7 @@ class PausedRunTests {
             0);
     worker.onStart(name -> true);
 
-    worker.start("alice");
+    worker.start("alice", null);
 
     assertThat(worker.reasonToIgnoreRate()).contains("searches fail or miss rows");
     assertThat(worker.rate()).isEmpty();
@@ -211,7 +211,7 @@ class PausedRunTests {
         () -> {
           throw new IllegalStateException(new SQLException("canary", "HY000", 1114));
         };
-    worker.start("alice");
+    worker.start("alice", null);
     thread(worker).join();
 
     assertThat(worker.attention())

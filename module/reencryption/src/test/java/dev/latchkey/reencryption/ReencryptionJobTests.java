@@ -181,7 +181,7 @@ class ReencryptionJobTests {
     try (Followers followers = new Followers(Clock.systemUTC())) {
       ReencryptionJob first = job(keyset, store);
       first.follow(followers);
-      first.start("alice");
+      first.start("alice", null);
       secondWrite.await();
       CompletableFuture<?> stopped = first.stop();
       await("releases its claim").until(() -> first.status().read() == 0);
@@ -281,12 +281,12 @@ class ReencryptionJobTests {
           throw new LatchkeyException("The shelf is locked", "Unlock it.");
         };
     ReencryptionJob first = job(keyset, store);
-    first.start("alice");
+    first.start("alice", null);
     await().until(() -> step(first).problem() != null && !first.isUnderWay());
     shelf.beforeWrite = () -> {};
 
     ReencryptionJob second = job(keyset, store);
-    second.start("alice");
+    second.start("alice", null);
 
     assertThat(second.status().problem()).isNull();
     first.look();
@@ -387,7 +387,7 @@ class ReencryptionJobTests {
     ReencryptionJob writing = job(keyset, new Decrypting(keyset), store);
     writing.step();
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> encrypting.start("bob"))
+        .isThrownBy(() -> encrypting.start("bob", null))
         .withMessageContaining("a decryption is running");
     assertThat(await().until(() -> step(writing), KeysetStatus.Reencryption::complete))
         .extracting("action", "by", "reencrypted")

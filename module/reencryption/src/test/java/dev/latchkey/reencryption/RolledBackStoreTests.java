@@ -145,7 +145,7 @@ class RolledBackStoreTests {
     manualJobAfterACompleteRun();
     compromise();
     ReencryptionJob other = job(/* automatic= */ false);
-    other.start("bob");
+    other.start("bob", null);
     job.step();
     other.leave();
     assertThat(orders.problems()).singleElement().matches(it -> it.remedy().waits());
@@ -183,7 +183,7 @@ class RolledBackStoreTests {
 
   /** Writes two generations: the claim and the end. */
   private static void complete(ReencryptionJob run) {
-    run.start("alice");
+    run.start("alice", null);
     await()
         .until(
             () -> {

@@ -48,8 +48,8 @@ public record KeysetNotes(
         owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
-        owner.data().reencryptionProceeds(),
-        owner.data().rate());
+        owner.data().runs().proceeds(),
+        owner.data().runs().rate().orElse(null));
   }
 
   private static String steps(KeysetData data) {

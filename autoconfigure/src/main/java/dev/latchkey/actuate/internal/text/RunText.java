@@ -35,10 +35,11 @@ public final class RunText {
 
   /** The sentences on the rate of a run, after a space; empty if no rate is stored. */
   public static String rate(KeysetData data) {
-    Long rate = data.rate();
+    Long rate = data.runs().rate().orElse(null);
     return rate != null
         ? " This run and later runs are limited to %s rows per second.".formatted(Text.number(rate))
-        : data.reasonToIgnoreRate()
+        : data.runs()
+            .reasonToIgnoreRate()
             .map(" The rate of earlier runs does not apply to this run, because %s."::formatted)
             .orElse("");
   }

@@ -61,7 +61,7 @@ record KeysetReport(
         destroyer.open(),
         oldGenerations.commands(),
         rewrapper.wrapping(),
-        data.reencryptionStatus(),
+        data.runs().status(),
         dataProblems().stream().map(Problem::asText).toList(),
         data.status(),
         data.lastCounts(),
@@ -82,7 +82,7 @@ record KeysetReport(
             data.mayBeUnique(),
             data.rotatesInSteps(),
             data.rotatesInSteps() && steps.attention().isPresent(),
-            data.isReencryptedAfterRotation()));
+            data.runs().isAutomatic()));
   }
 
   /** A backup reads the store, so it does not help while the keyset is frozen. */

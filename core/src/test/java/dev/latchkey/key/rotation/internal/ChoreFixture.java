@@ -21,7 +21,6 @@ import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
@@ -85,12 +84,7 @@ final class ChoreFixture {
   static DataReencryption idleReencryption() {
     return new DataReencryption() {
       @Override
-      public void start(String by) {}
-
-      @Override
-      public KeysetStatus.@Nullable Reencryption status() {
-        return null;
-      }
+      public void start(String by, @Nullable Long rate) {}
     };
   }
 

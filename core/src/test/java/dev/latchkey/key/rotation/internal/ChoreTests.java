@@ -308,14 +308,6 @@ class ChoreTests {
     }
 
     @Override
-    public void start(String by) {}
-
-    @Override
-    public KeysetStatus.@Nullable Reencryption status() {
-      return null;
-    }
-
-    @Override
     public RowCheck rowCheck(IndexKeys keys) {
       return RowCheck.pending(Instant.EPOCH, "the rows are not checked");
     }

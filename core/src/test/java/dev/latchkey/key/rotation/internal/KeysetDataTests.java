@@ -422,7 +422,7 @@ class KeysetDataTests {
     private final List<String> calls = new ArrayList<>();
 
     @Override
-    public void start(String by) {
+    public void start(String by, @Nullable Long rate) {
       calls.add("start " + by);
     }
 

@@ -206,7 +206,7 @@ class RunActionsIntegrationTests {
                       .forEach(id -> session.persist(account(id, id + "@x"))));
           CompletableFuture<?> operator =
               CompletableFuture.runAsync(
-                  () -> await().until(() -> it.keyset("index").data().pause("bob").isNew()));
+                  () -> await().until(() -> it.keyset("index").data().runs().pause("bob").isNew()));
 
           assertThat(act(4, "action=reencrypt all-keysets=true rate=1"))
               .contains(
@@ -216,7 +216,8 @@ class RunActionsIntegrationTests {
 
           operator =
               CompletableFuture.runAsync(
-                  () -> await().until(() -> it.keyset("index").data().pause("carol").isNew()));
+                  () ->
+                      await().until(() -> it.keyset("index").data().runs().pause("carol").isNew()));
           assertThat(act(1, "action=reencrypt keyset=index"))
               .contains("is not complete: paused by carol");
           operator.join();

@@ -149,7 +149,7 @@ record Instance(
 
   /** Returns whether there was a run to pause. */
   boolean pause(String keyset) {
-    return keyset(keyset).data().pause("operator").isNew();
+    return keyset(keyset).data().runs().pause("operator").isNew();
   }
 
   KeysetStatus status(String keyset) {

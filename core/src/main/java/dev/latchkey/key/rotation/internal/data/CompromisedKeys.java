@@ -51,7 +51,7 @@ public final class CompromisedKeys {
     rows.values().removeIf(count -> count == 0);
     List<KeyMetadata> used =
         keys.stream().filter(key -> mayHaveData(key, counts.get(key.id()), active, data)).toList();
-    KeysetStatus.Reencryption run = data.reencryptionStatus();
+    KeysetStatus.Reencryption run = data.runs().status();
     boolean hasFailures = run != null && run.complete() && run.failed() > 0;
     boolean isMoved = run != null && run.complete() && !hasFailures;
     if (rows.isEmpty() && (used.isEmpty() || isMoved || !data.isReencrypted())) {
@@ -83,7 +83,7 @@ public final class CompromisedKeys {
     if (!data.isReencrypted() || needsOwnCode) {
       return ending(used, found.act("Re-encrypt %s with your own code first.", what));
     }
-    return data.reencryptionProceeds()
+    return data.runs().proceeds()
         ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", what)
         : found
             .act(

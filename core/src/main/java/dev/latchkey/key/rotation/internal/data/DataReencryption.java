@@ -19,21 +19,18 @@ import org.jspecify.annotations.Nullable;
 /** Re-encrypts the stored data of an application that is encrypted with one keyset. */
 public interface DataReencryption {
 
-  /**
-   * Starts a re-encryption on this instance, unless an instance is already running one.
-   *
-   * @param by who requests it
-   * @throws LatchkeyException if the request cannot be stored
-   */
-  void start(String by);
+  /** The runs of a keyset that has no data to re-encrypt. */
+  DataReencryption NONE = new DataReencryption() {};
 
   /**
-   * Starts or resumes a re-encryption, or changes the rate of one that is running.
+   * Starts or resumes a re-encryption on this instance, or changes the rate of one that is running.
    *
+   * @param by who requests it
    * @param rate the most rows per second from now on; 0 for no limit, and null to keep the rate
+   * @throws LatchkeyException if the request cannot be stored
    */
   default void start(String by, @Nullable Long rate) {
-    start(by);
+    throw new LatchkeyException("This data cannot be re-encrypted", "Move it with your own code.");
   }
 
   /** Stops an unfinished run on all instances, until it is requested again. */
@@ -56,17 +53,14 @@ public interface DataReencryption {
    *
    * @throws LatchkeyException also if a re-encryption is running
    */
-  default void decrypt(String by) {
+  default void decrypt(String by, @Nullable Long rate) {
     throw new LatchkeyException("This data cannot be decrypted", "Decrypt it with your own code.");
   }
 
-  /** The same with a {@linkplain #start(String, Long) rate}. */
-  default void decrypt(String by, @Nullable Long rate) {
-    decrypt(by);
-  }
-
   /** The progress, as far as this instance knows; null if it was never requested. */
-  KeysetStatus.@Nullable Reencryption status();
+  default KeysetStatus.@Nullable Reencryption status() {
+    return null;
+  }
 
   /** The converter whose text some data has instead of plaintext, if there is one. */
   default Optional<String> converterOf(String name) {

@@ -70,7 +70,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   private final StepCondition steps;
   private final Supplier<Duration> settlingTime;
   private final Function<Duration, Optional<Instant>> olderKeyInUseUntil;
-  private volatile @Nullable DataReencryption reencryption;
+  private volatile DataReencryption reencryption = DataReencryption.NONE;
   private volatile Runnable counter = () -> {};
 
   private volatile Runnable afterRun = () -> {};
@@ -112,8 +112,8 @@ public final class KeysetData implements DataReencryption.Keyset {
             uniqueness,
             this::state,
             generation,
-            this::referencesRemain);
-    steps = new StepCondition(uniqueness, () -> reencryption);
+            key -> reencryption.referencesRemain(key));
+    steps = new StepCondition(uniqueness, this::runs);
   }
 
   /** The condition of the steps of a keyset whose indexes have next columns. */
@@ -280,9 +280,8 @@ public final class KeysetData implements DataReencryption.Keyset {
   public void countAll() {
     identifyDatabases();
     count(source -> true);
-    DataReencryption job = reencryption;
-    if (job != null && job.isAutomatic() && olderRows() > 0) {
-      job.wake();
+    if (reencryption.isAutomatic() && olderRows() > 0) {
+      reencryption.wake();
     }
   }
 
@@ -366,64 +365,29 @@ public final class KeysetData implements DataReencryption.Keyset {
     this.reencryption = reencryption;
   }
 
+  /** The runs of the data; {@link DataReencryption#NONE} if there is no data to re-encrypt. */
+  public DataReencryption runs() {
+    return reencryption;
+  }
+
   public boolean isReencrypted() {
-    return reencryption != null;
-  }
-
-  public boolean isReencryptedAfterRotation() {
-    DataReencryption job = reencryption;
-    return job != null && job.isAutomatic();
-  }
-
-  /** Whether a re-encryption is under way, or starts without a request. */
-  public boolean reencryptionProceeds() {
-    DataReencryption job = reencryption;
-    return job != null && job.proceeds();
-  }
-
-  /** Whether a re-encryption proceeds, and has not been left without a worker. */
-  public boolean reencryptionAdvances() {
-    DataReencryption job = reencryption;
-    return job != null && job.advances();
-  }
-
-  /** The limit of the last run in rows per second; null if no limit applies. */
-  public @Nullable Long rate() {
-    return Optional.ofNullable(reencryption).flatMap(DataReencryption::rate).orElse(null);
-  }
-
-  /** Why the unfinished run ignores the rate of earlier runs. */
-  public Optional<String> reasonToIgnoreRate() {
-    return Optional.ofNullable(reencryption).flatMap(DataReencryption::reasonToIgnoreRate);
-  }
-
-  /** Stops an unfinished run on all instances, until it is requested again. */
-  public RunPause pause(String by) {
-    DataReencryption job = reencryption;
-    return job == null ? RunPause.NO_RUN : job.pause(by);
+    return reencryption != DataReencryption.NONE;
   }
 
   public KeysetStatus.@Nullable Reencryption reencryptionStatus() {
-    DataReencryption job = reencryption;
-    return job == null ? null : job.status();
+    return reencryption.status();
   }
 
-  /** Starts the re-encryption, or refuses if there is nothing to re-encrypt. */
-  public void reencrypt(String by) {
-    reencrypt(by, null);
-  }
-
-  /** The same with a {@linkplain DataReencryption#start(String, Long) rate}. */
+  /** {@linkplain DataReencryption#start Starts} a run, or refuses if there is no data for it. */
   public void reencrypt(String by, @Nullable Long rate) {
-    DataReencryption job = reencryption;
-    if (job == null) {
+    if (!isReencrypted()) {
       throw new Block(
               "no stored data is registered for re-encryption",
               "Add dev.latchkey:latchkey-reencryption, and declare a bean of type Reencryption for each"
                   + " column that is encrypted with the keyset.")
           .refusal(keyset);
     }
-    job.start(by, rate);
+    reencryption.start(by, rate);
   }
 
   /**
@@ -431,15 +395,9 @@ public final class KeysetData implements DataReencryption.Keyset {
    *
    * @return the risk of doing so
    */
-  public String decrypt(boolean force, String by) {
-    return decrypt(force, by, null);
-  }
-
-  /** The same with a {@linkplain DataReencryption#start(String, Long) rate}. */
   public String decrypt(boolean force, String by, @Nullable Long rate) {
-    DataReencryption job = reencryption;
     String names = String.join(", ", writtenAsPlaintext());
-    if (job == null || names.isEmpty()) {
+    if (!isReencrypted() || names.isEmpty()) {
       throw new Block(
               "no column is written as plaintext on this instance",
               "Deploy the column with Plaintext.WRITE on all instances first.")
@@ -451,7 +409,7 @@ public final class KeysetData implements DataReencryption.Keyset {
               Remedy.act(Text.of("If all instances run with Plaintext.WRITE, add %s.", Text.FORCE)))
           .refusal(keyset);
     }
-    job.decrypt(by, rate);
+    reencryption.decrypt(by, rate);
     return ("Keyset %s: the database, its logs and its backups get the %s as %s. An"
             + " instance without Plaintext.WRITE still encrypts the rows that it saves")
         .formatted(keyset.name(), names, plainForm());
@@ -460,7 +418,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   /** What the columns in the mode write store: plaintext, the text of their converters, or both. */
   public String plainForm() {
     return writtenAsPlaintext().stream()
-        .map(name -> Optional.ofNullable(reencryption).flatMap(job -> job.converterOf(name)))
+        .map(reencryption::converterOf)
         .map(converter -> converter.map("the text of "::concat).orElse("plaintext"))
         .distinct()
         .sorted()
@@ -468,9 +426,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   }
 
   public WayBack wayBack() {
-    DataReencryption job = reencryption;
-    return new WayBack(
-        job == null ? List.of() : job.decrypted(), reencryptionStatus(), lastCounts().values());
+    return new WayBack(reencryption, lastCounts().values());
   }
 
   private List<String> writtenAsPlaintext() {
@@ -478,13 +434,6 @@ public final class KeysetData implements DataReencryption.Keyset {
         .filter(ReferenceSource::writesPlaintext)
         .map(ReferenceSource::name)
         .toList();
-  }
-
-  private void referencesRemain(long key) {
-    DataReencryption job = reencryption;
-    if (job != null) {
-      job.referencesRemain(key);
-    }
   }
 
   /** Stores the names of all known data again, since a backup of the store may lack some. */
@@ -507,10 +456,8 @@ public final class KeysetData implements DataReencryption.Keyset {
    * Why the names of the data, or the progress of a re-encryption, could not be read or written.
    */
   public List<LatchkeyException> failures() {
-    DataReencryption job = reencryption;
     return Stream.concat(
-            Stream.ofNullable(registered.failure()),
-            Stream.ofNullable(job == null ? null : job.failure()))
+            Stream.ofNullable(registered.failure()), Stream.ofNullable(reencryption.failure()))
         .toList();
   }
 
@@ -520,7 +467,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     registered.attention().ifPresent(problems::add);
     registered.sharing().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
-    Optional<Problem> lost = uniqueness.lostRotation(metadata(), reencryptionStatus());
+    Optional<Problem> lost = uniqueness.lostRotation(metadata(), reencryption.status());
     lost.ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {
@@ -545,12 +492,9 @@ public final class KeysetData implements DataReencryption.Keyset {
                         "Restart the instances that show it as DESTROYED, replace the data that was encrypted or signed with it, then destroy it.")
                     .send(Request.destroy(key)))
         .forEach(problems::add);
-    DataReencryption job = reencryption;
-    if (job != null) {
-      job.attention().stream()
-          .filter(it -> lost.isEmpty() || !UnguardedRows.areReportedBy(it))
-          .forEach(problems::add);
-    }
+    reencryption.attention().stream()
+        .filter(it -> lost.isEmpty() || !UnguardedRows.areReportedBy(it))
+        .forEach(problems::add);
     return problems;
   }
 

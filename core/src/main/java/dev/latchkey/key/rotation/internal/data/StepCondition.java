@@ -22,11 +22,11 @@ public final class StepCondition {
   private static final ProblemKind ROTATION_BLOCKED = ProblemKind.warning("rotation-blocked");
 
   private final Uniqueness uniqueness;
-  private final Supplier<@Nullable DataReencryption> job;
+  private final Supplier<DataReencryption> job;
   private volatile RowCheck.@Nullable Due required;
   private volatile Runnable refresh = () -> {};
 
-  StepCondition(Uniqueness uniqueness, Supplier<@Nullable DataReencryption> job) {
+  StepCondition(Uniqueness uniqueness, Supplier<DataReencryption> job) {
     this.uniqueness = uniqueness;
     this.job = job;
   }
@@ -45,8 +45,7 @@ public final class StepCondition {
   }
 
   private RowCheck check(KeysetMetadata keys) {
-    DataReencryption runs = job.get();
-    return runs == null ? RowCheck.NOT_BEGUN : runs.rowCheck(IndexKeys.of(keys));
+    return job.get().rowCheck(IndexKeys.of(keys));
   }
 
   /** Asks the tables for a step whose wait is over, and has the rows checked unless they object. */
@@ -69,10 +68,7 @@ public final class StepCondition {
 
   private void require(RowCheck.@Nullable Due check) {
     required = check;
-    DataReencryption runs = job.get();
-    if (runs != null) {
-      runs.requireCheck(check);
-    }
+    job.get().requireCheck(check);
   }
 
   /** Sets how {@link #proceed()} refreshes the keyset on another thread. */
@@ -83,7 +79,7 @@ public final class StepCondition {
   /** Continues after a write or a run, without waiting for the next refresh. */
   public void proceed() {
     DataReencryption runs = job.get();
-    if (runs != null && !uniqueness.pairs().isEmpty()) {
+    if (runs != DataReencryption.NONE && !uniqueness.pairs().isEmpty()) {
       runs.wake();
       refresh.run();
     }

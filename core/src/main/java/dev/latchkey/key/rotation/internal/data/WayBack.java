@@ -8,19 +8,14 @@ import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Advises on columns that the last run has decrypted. Their mode is the same as before an
  * encryption, so only that run shows in which direction the operator is going.
  *
- * @param decrypted the names of the data that the last run decrypts
  * @param counts the last count of each key
  */
-public record WayBack(
-    List<String> decrypted,
-    KeysetStatus.@Nullable Reencryption run,
-    Collection<KeysetStatus.References> counts) {
+public record WayBack(DataReencryption runs, Collection<KeysetStatus.References> counts) {
 
   /** The status of a column, with the next step of the way back if the column is on it. */
   public ColumnStatus advise(ColumnStatus column) {
@@ -40,7 +35,8 @@ public record WayBack(
 
   /** Empty unless all of the data is on the way back. */
   Optional<Remedy> nextStep(List<String> data) {
-    if (run == null || !decrypted.containsAll(data)) {
+    KeysetStatus.Reencryption run = runs.status();
+    if (run == null || !runs.decrypted().containsAll(data)) {
       return Optional.empty();
     }
     if (!run.complete() && !run.outdated()) {

@@ -76,12 +76,12 @@ class CompromisedKeysTests {
     compromise();
     data.reencryptWith(orders.job);
     assertThat(problem()).contains("may still use", "Move the data to the active key");
-    assertThat(data.isReencryptedAfterRotation()).isFalse();
+    assertThat(data.runs().isAutomatic()).isFalse();
 
     orders.job.automatic = true;
 
     assertThat(problem()).contains("Latchkey re-encrypts the data now");
-    assertThat(data.isReencryptedAfterRotation()).isTrue();
+    assertThat(data.runs().isAutomatic()).isTrue();
   }
 
   @Test

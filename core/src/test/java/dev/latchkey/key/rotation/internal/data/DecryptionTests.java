@@ -21,7 +21,7 @@ class DecryptionTests {
     data.reencryptWith(orders.job);
 
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> data.decrypt(true, "alice"))
+        .isThrownBy(() -> data.decrypt(true, "alice", null))
         .withMessageContaining("no column is written as plaintext");
     assertThat(orders.job.calls).isEmpty();
   }
@@ -33,9 +33,9 @@ class DecryptionTests {
     data.reencryptWith(orders.job);
 
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> data.decrypt(false, "alice"))
+        .isThrownBy(() -> data.decrypt(false, "alice", null))
         .withMessageContaining("would store the notes as plaintext");
-    assertThat(data.decrypt(true, "bob")).contains("get the notes as plaintext");
+    assertThat(data.decrypt(true, "bob", null)).contains("get the notes as plaintext");
     assertThat(orders.job.calls).containsExactly("decrypt bob");
   }
 

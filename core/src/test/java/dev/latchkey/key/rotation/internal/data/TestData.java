@@ -254,12 +254,12 @@ final class TestData {
     }
 
     @Override
-    public void start(String by) {
+    public void start(String by, @Nullable Long rate) {
       calls.add("start " + by);
     }
 
     @Override
-    public void decrypt(String by) {
+    public void decrypt(String by, @Nullable Long rate) {
       calls.add("decrypt " + by);
     }
 
