@@ -6,4 +6,9 @@ public interface Inspectable {
 
   /** Examines now what has not been examined yet, however long that takes. Changes nothing. */
   void inspect();
+
+  /** The same, but may leave out what does not concern the keyset or secret of a name. */
+  default void inspect(String name) {
+    inspect();
+  }
 }

@@ -197,7 +197,9 @@ final class Action {
     List<Problem> unknown = owners().flatMap(each -> each.inspect().stream()).toList();
     problems.add(() -> unknown);
     problems.add(context.getBean(RotatingSecrets.class)::lastRejections);
-    context.getBeansOfType(Inspectable.class).values().forEach(Inspectable::inspect);
+    for (Inspectable each : context.getBeansOfType(Inspectable.class).values()) {
+      arguments.name().ifPresentOrElse(each::inspect, each::inspect);
+    }
   }
 
   private Report status() {

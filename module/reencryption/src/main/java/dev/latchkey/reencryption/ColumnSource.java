@@ -12,6 +12,7 @@ import dev.latchkey.reencryption.internal.jdbc.OtherTenants;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.PrefixCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import dev.latchkey.reencryption.internal.jdbc.Visibility;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +46,14 @@ record ColumnSource<I>(
   }
 
   @Override
-  public long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch) {
+  public long count(
+      byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table) {
     ToLongFunction<Column<I>> ofKey =
         column -> {
-          PrefixCounter<I> counter = PrefixCounter.of(column, batch);
+          if (table.stoppedAt().isPresent()) {
+            return 1;
+          }
+          PrefixCounter<I> counter = PrefixCounter.of(column, batch, table);
           OptionalLong counted =
               prefix == null ? OptionalLong.empty() : counter.count(prefix, isOfKey);
           return counted.orElseGet(() -> counter.read(isOfKey));
@@ -112,14 +117,18 @@ record ColumnSource<I>(
         : Optional.of(new DatabaseName(dataSource));
   }
 
+  /** The column as its data source shows it without a tenant. */
+  Column<I> direct() {
+    return new Column<>(sql, encoding, Route.to(dataSource));
+  }
+
   RegisteredColumn registered(
       String name,
       Reencryptor reencryptor,
       LongSupplier failedRows,
       Supplier<Optional<RegisteredColumn.OpenRun>> openRun) {
-    Column<I> direct = new Column<>(sql, encoding, Route.to(dataSource));
     return new RegisteredColumn(
-        name, reencryptor, direct, associatedData, this::parts, failedRows, openRun);
+        name, reencryptor, direct(), associatedData, this::parts, failedRows, openRun);
   }
 
   private List<RegisteredColumn.Part> parts() {
@@ -152,7 +161,7 @@ record ColumnSource<I>(
     return hasTenants() ? OtherTenants.onOtherRoutes(columns) : Optional.empty();
   }
 
-  private List<Column<I>> columns() {
+  List<Column<I>> columns() {
     Tenants declared = tenants.get();
     List<Route> routes =
         declared == null ? List.of(Route.to(dataSource)) : declared.routes(dataSource);

@@ -7,6 +7,7 @@ import dev.latchkey.reencryption.internal.jdbc.IdColumns;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.PrefixCounter;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -207,7 +208,8 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
         bytes -> bytes.length >= length && Arrays.equals(bytes, 0, length, prefix, 0, length);
     long sum = 0;
     for (Column<I> column : source().visible()) {
-      OptionalLong counted = PrefixCounter.of(column, PAGE).count(prefix, hasPrefix);
+      OptionalLong counted =
+          PrefixCounter.of(column, PAGE, TableCounter.alone()).count(prefix, hasPrefix);
       if (counted.isEmpty()) {
         return counted;
       }

@@ -8,6 +8,7 @@ import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import dev.latchkey.rotation.KeyCensus;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -239,6 +240,10 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
                             && data.indexes().contains(index.sql().column())));
   }
 
+  int batch() {
+    return batch;
+  }
+
   Reencryptor reencryptor() {
     return reencryptor;
   }
@@ -263,8 +268,12 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
         : Optional.empty();
   }
 
+  Optional<ColumnSource<I>> column() {
+    return source instanceof ColumnSource<I> column ? Optional.of(column) : Optional.empty();
+  }
+
   Optional<DatabaseName> database() {
-    return source instanceof ColumnSource<I> column ? column.database() : Optional.empty();
+    return column().flatMap(ColumnSource::database);
   }
 
   boolean acceptsPlaintext() {
@@ -347,13 +356,18 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
    */
   @Override
   public long count(KeysetId keyset, long keyId) {
-    if (!covers(keyset)) {
-      return 0;
-    }
+    return covers(keyset) ? count(keyId, TableCounter.alone()) : 0;
+  }
+
+  long count(long keyId, TableCounter table) {
     boolean hasId = reencryptor.identifies(keyId); // else all without an ID may be of this key
-    byte[] prefix = ByteBuffer.allocate(5).put((byte) 1).putInt((int) keyId).array();
     OptionalLong id = hasId ? OptionalLong.of(keyId) : OptionalLong.empty();
-    return source.count(hasId ? prefix : null, each -> reencryptor.keyId(each).equals(id), batch);
+    return source.count(
+        hasId ? prefixOf(keyId) : null, each -> reencryptor.keyId(each).equals(id), batch, table);
+  }
+
+  static byte[] prefixOf(long keyId) {
+    return ByteBuffer.allocate(5).put((byte) 1).putInt((int) keyId).array();
   }
 
   /**

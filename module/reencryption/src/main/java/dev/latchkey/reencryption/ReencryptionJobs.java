@@ -142,6 +142,9 @@ final class ReencryptionJobs
             () -> column.flatMap(this::pairOf)));
     ForeignValues.in(data)
         .ifPresent(it -> rotation.addReferences(data.keyset(), ReferenceSource.unlisted(it)));
+    rotation
+        .owned(data.keyset())
+        .ifPresent(owner -> owner.data().ask().together(CountsByTable::new));
     rotation.owned(data.keyset()).ifPresent(owner -> addDatabase(data, owner));
   }
 
@@ -182,12 +185,18 @@ final class ReencryptionJobs
             keyset.id(), keys, triggers, data, store.get().keysets(), interval, Clock.systemUTC());
     job.onStart(name -> counters.stream().anyMatch(each -> each.needsFilling(name)));
     job.findUnguardedWith(name -> counters.stream().anyMatch(each -> each.isUnguarded(name)));
-    job.onEnd(names -> counters.forEach(each -> each.runEnded(names)));
+    job.onEnd(this::runEnded);
     owner.data().reencryptWith(job);
     jobs.add(job);
     if (running) {
       job.follow(followers);
     }
+  }
+
+  /** A run also rewrites indexes, whose keys belong to other keysets. */
+  private void runEnded(Set<String> rewritten) {
+    counters.forEach(each -> each.runEnded(rewritten));
+    rotation.owners().forEach(each -> each.data().ask().againAbout(rewritten));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,9 +32,10 @@ interface RowSource<I> {
    * Counts the values of a key.
    *
    * @param prefix what its ciphertexts begin with; null if they do not name it
+   * @param table counts the values of a column together with other columns
    * @throws dev.latchkey.LatchkeyException if they cannot be read, or if some may be hidden
    */
-  long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch);
+  long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table);
 
   /**
    * Whether a unique constraint or index covers the values, also with others or in part.
@@ -66,7 +68,8 @@ interface RowSource<I> {
     }
 
     @Override
-    public long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch) {
+    public long count(
+        byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table) {
       OptionalLong counted =
           prefix == null ? OptionalLong.empty() : ciphertexts.countStartingWith(prefix);
       return counted.orElseGet(() -> read(isOfKey, batch));

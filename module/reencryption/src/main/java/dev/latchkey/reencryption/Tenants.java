@@ -6,8 +6,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -106,12 +108,23 @@ public final class Tenants {
   }
 
   private Route route(DataSource dataSource, String name) {
-    TransactionSetup select = setup;
-    return new Route(
-        dataSource,
-        name,
-        task -> runAs.accept(name, task),
-        select == null ? null : connection -> select.select(name, connection),
-        false);
+    Tenant tenant = new Tenant(name, runAs, setup);
+    return new Route(dataSource, name, tenant, setup == null ? null : tenant, false);
+  }
+
+  /** Unlike lambdas, it makes the routes to one tenant equal. */
+  private record Tenant(
+      String name, BiConsumer<String, Runnable> runAs, @Nullable TransactionSetup setup)
+      implements Consumer<Runnable>, Route.Setup {
+
+    @Override
+    public void accept(Runnable task) {
+      runAs.accept(name, task);
+    }
+
+    @Override
+    public void prepare(Connection connection) throws SQLException {
+      Objects.requireNonNull(setup).select(name, connection);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.internal.column.SharedCount;
 import dev.latchkey.key.rotation.internal.data.References.Found;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +62,16 @@ public final class Inquiries {
     this.needsReencryption = needsReencryption;
   }
 
+  /** Sets what lets the columns of a table share the statements of a count. */
+  public void together(SharedCount.Factory counts) {
+    references.shareCounts(counts);
+  }
+
+  /** Lets the next refresh ask again about data that a run of any keyset has visited. */
+  public void againAbout(Set<String> rewritten) {
+    references.rewritten(rewritten);
+  }
+
   /** Asks no database, and leaves such questions to {@link #answerPostponed()}. */
   public Inquiry postponing() {
     return new Attempt(this::postpone);
@@ -73,12 +84,12 @@ public final class Inquiries {
 
   /** Counts the references to keys now. Waits for the result of any other question. */
   public Inquiry beforeEnding(List<Long> keys) {
-    return answered(keys.stream().map(this::question).toList(), this::ask);
+    return answered(keys.stream().map(this::question).toList(), this::ask, this::ask);
   }
 
   /** Asks for unique indexes now. Waits for the result of any other question. */
   public Inquiry beforeRotating() {
-    return answered(List.of(question(null)), this::ask);
+    return answered(List.of(question(null)), this::ask, this::ask);
   }
 
   public boolean hasPostponed() {
@@ -101,15 +112,18 @@ public final class Inquiries {
             ? List.of(question(null))
             : all.stream().filter(it -> it.key() != null).toList();
     try {
-      return Optional.of(answered(asked, this::postpone));
+      return Optional.of(answered(asked, this::check, this::postpone));
     } finally {
       asked.forEach(each -> postponed.removeIf(it -> Objects.equals(it.key(), each.key())));
     }
   }
 
-  private Inquiry answered(List<Question> asked, Function<Question, Verdict> otherwise) {
+  private Inquiry answered(
+      List<Question> asked,
+      Function<Question, Verdict> now,
+      Function<Question, Verdict> otherwise) {
     Map<Question, Verdict> answers = new HashMap<>();
-    asked.forEach(it -> answers.put(it, ask(it)));
+    asked.forEach(it -> answers.put(it, now.apply(it)));
     return new Attempt(it -> answers.containsKey(it) ? answers.get(it) : otherwise.apply(it));
   }
 
@@ -118,12 +132,21 @@ public final class Inquiries {
   }
 
   private Verdict ask(Question question) {
+    return ask(question, references::to);
+  }
+
+  /** The rows of a retired key are no problem, so their checks become rarer. */
+  private Verdict check(Question question) {
+    return ask(question, key -> references.check(key, states.apply(key) == KeyState.RETIRED));
+  }
+
+  private Verdict ask(Question question, LongFunction<Optional<Found>> count) {
     Long key = question.key();
     if (key == null) {
       uniqueness.ask();
       return Verdict.of(uniqueness.obstacle());
     }
-    Optional<Found> found = references.to(key);
+    Optional<Found> found = count.apply(key);
     if (found.filter(it -> !it.failed() && it.source().unique() != null).isPresent()) {
       needsReencryption.accept(key);
     }

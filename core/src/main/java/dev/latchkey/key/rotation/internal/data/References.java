@@ -8,15 +8,19 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.column.HiddenRowsException;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import dev.latchkey.key.rotation.internal.column.SharedCount;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +49,7 @@ final class References {
   /** A count that takes longer is logged, since it burdens the database. */
   private static final Duration SLOW = Duration.ofSeconds(10);
 
-  /** How long a finding is shown if the key is not counted again. */
+  /** How long a finding is shown if the key is not counted again, unless backoff is longer. */
   private static final Duration SHOWN = Duration.ofHours(1);
 
   private final KeysetId keyset;
@@ -55,9 +60,20 @@ final class References {
   private final Map<String, RuntimeException> uncounted = new ConcurrentHashMap<>();
   private volatile Map<String, ReferenceSource> listed = Map.of();
   private volatile Instant movedAt = Instant.MIN;
+  private volatile SharedCount.Factory counter =
+      (keyset, among, keys, stopsEarly) -> (source, key) -> source.count(keyset, key);
 
-  /** Why a key may still be needed. */
-  record Found(Block block, ReferenceSource source, Validity validity) {
+  /**
+   * Why a key may still be needed.
+   *
+   * @param row the row at which a check has stopped; null after a count
+   */
+  record Found(
+      Block block, ReferenceSource source, Validity validity, SharedCount.@Nullable Row row) {
+
+    Found with(Validity other) {
+      return new Found(block, source, other, row);
+    }
 
     /** Whether the source could not count. */
     boolean failed() {
@@ -103,38 +119,77 @@ final class References {
     return sources.stream().anyMatch(source -> source.counter().covers(keyset));
   }
 
+  void shareCounts(SharedCount.Factory shared) {
+    counter = shared;
+  }
+
+  private SharedCount begin(Stream<ReferenceSource> among, List<Long> keys, boolean stopsEarly) {
+    return counter.begin(keyset, among.map(ReferenceSource::counter).toList(), keys, stopsEarly);
+  }
+
   /** Counts what is still encrypted with a key, up to the first source that finds something. */
   Optional<Found> to(long key) {
+    Optional<Found> some = search(key, List.copyOf(sources), /* stopsEarly= */ false);
+    some.ifPresentOrElse(it -> found.put(key, it), () -> found.remove(key));
+    return some;
+  }
+
+  /**
+   * The same for the background, where one row is proof enough. It begins with the row or the
+   * source of the last finding. An empty result is still a complete count of zero.
+   *
+   * @param backsOff whether a repeated finding holds longer
+   */
+  Optional<Found> check(long key, boolean backsOff) {
+    Optional<Found> last = Optional.ofNullable(found.get(key));
+    List<ReferenceSource> order = new ArrayList<>(sources);
+    last.ifPresent(it -> order.sort(Comparator.comparing(each -> !each.equals(it.source()))));
+    Optional<Found> some =
+        last.filter(it -> it.row() != null && it.row().remains().getAsBoolean())
+            .map(it -> it.with(Validity.answered(clock.instant())))
+            .or(() -> search(key, order, /* stopsEarly= */ true));
+    some.ifPresentOrElse(
+        it ->
+            found.merge(
+                key,
+                it,
+                (before, next) ->
+                    backsOff ? next.with(next.validity().after(before.validity())) : next),
+        () -> found.remove(key));
+    return some;
+  }
+
+  private Optional<Found> search(long key, List<ReferenceSource> order, boolean stopsEarly) {
+    SharedCount shared = begin(order.stream(), List.of(key), stopsEarly);
     Map<String, Long> counted = new HashMap<>();
     Optional<Found> some = Optional.empty();
-    Iterator<ReferenceSource> remaining = sources.iterator();
+    Iterator<ReferenceSource> remaining = order.iterator();
     while (some.isEmpty() && remaining.hasNext()) {
-      some = to(key, remaining.next(), counted);
+      some = to(key, remaining.next(), shared, counted);
     }
-    some.ifPresentOrElse(it -> found.put(key, it), () -> found.remove(key));
-    if (some.isPresent() || !counted.isEmpty()) {
+    if (some.map(it -> it.row() == null).orElse(!counted.isEmpty())) {
       boolean isComplete = !remaining.hasNext() && some.filter(Found::failed).isEmpty();
       counts.put(key, count(counted, isComplete, clock.instant()));
     }
     return some;
   }
 
-  private Optional<Found> to(long key, ReferenceSource source, Map<String, Long> counted) {
+  private Optional<Found> to(
+      long key, ReferenceSource source, SharedCount shared, Map<String, Long> counted) {
     String what = source.counter().what();
     Instant start = clock.instant();
     try {
-      long count = source.counter().count(keyset, key);
+      long count = shared.count(source.counter(), key);
+      SharedCount.Row row = shared.stoppedAt().orElse(null);
+      if (row != null) {
+        return Optional.of(found(row.source().what(), key, sourceOf(row.source(), source), row));
+      }
       if (source.listed() || count != 0) {
         counted.merge(source.name(), count, Long::sum);
       }
-      if (count == 0) {
-        return Optional.empty();
-      }
-      Block block =
-          new Block(
-              "%s %s are still encrypted with key %s".formatted(count, what, key),
-              "Re-encrypt that data first.");
-      return Optional.of(new Found(block, source, Validity.answered(clock.instant())));
+      return count == 0
+          ? Optional.empty()
+          : Optional.of(found(count + " " + what, key, source, /* row= */ null));
     } catch (RuntimeException ex) {
       Block block =
           failure(
@@ -145,7 +200,8 @@ final class References {
         logger.debug("Keyset {}: {}. {}", keyset.name(), block.reason(), block.fix());
       }
       Validity previous = last(key).map(Found::validity).orElse(null);
-      return Optional.of(new Found(block, source, Validity.failed(clock.instant(), previous)));
+      return Optional.of(
+          new Found(block, source, Validity.failed(clock.instant(), previous), /* row= */ null));
     } finally {
       Duration taken = Duration.between(start, clock.instant());
       if (taken.compareTo(SLOW) > 0) {
@@ -159,13 +215,40 @@ final class References {
     }
   }
 
-  /** Counts some sources for the status alone: no step waits for it, or learns anything from it. */
+  private Found found(
+      String data, long key, ReferenceSource source, SharedCount.@Nullable Row row) {
+    Block block =
+        new Block(
+            "%s are still encrypted with key %s".formatted(data, key),
+            "Re-encrypt that data first.");
+    return new Found(block, source, Validity.answered(clock.instant()), row);
+  }
+
+  private ReferenceSource sourceOf(KeyReferences data, ReferenceSource otherwise) {
+    return sources.stream().filter(it -> it.counter().equals(data)).findFirst().orElse(otherwise);
+  }
+
+  /** Counts some sources for the status alone: no step waits for it, and no key ends by it. */
   void countForDisplay(List<Long> keys, Predicate<ReferenceSource> isCounted) {
     List<ReferenceSource> columns = listed.values().stream().filter(isCounted).toList();
     uncounted.clear();
     if (!columns.isEmpty()) {
-      Map<ReferenceSource, OnePassCount.Totals> passes = passes(columns, OnePassCount::countNow);
-      keys.forEach(key -> counts.put(key, shown(key, columns, passes, clock.instant())));
+      List<OnePassCount> watched =
+          columns.stream().flatMap(it -> Stream.ofNullable(it.onePass())).toList();
+      Map<OnePassCount, OnePassCount.Totals> totals =
+          watched.isEmpty() ? Map.of() : watched.get(0).countAllNow(watched);
+      Map<ReferenceSource, OnePassCount.Totals> passes =
+          passes(columns, it -> Optional.ofNullable(totals.get(it)));
+      SharedCount shared =
+          begin(columns.stream().filter(it -> !passes.containsKey(it)), keys, false);
+      Instant at = clock.instant();
+      for (long key : keys) {
+        KeysetStatus.References count = shown(key, columns, passes, shared, at);
+        counts.put(key, count);
+        if (count.complete() && count.count() == 0) { // worth a check without backoff
+          found.computeIfPresent(key, (id, it) -> it.validity().repeats() > 0 ? null : it);
+        }
+      }
     }
   }
 
@@ -192,6 +275,7 @@ final class References {
       long key,
       Collection<ReferenceSource> columns,
       Map<ReferenceSource, OnePassCount.Totals> passes,
+      SharedCount shared,
       Instant at) {
     Map<String, Long> counted = new HashMap<>();
     boolean isComplete = columns.size() == listed.size();
@@ -206,7 +290,7 @@ final class References {
       try {
         counted.merge(
             source.name(),
-            totals != null ? totals.of(key) : source.counter().count(keyset, key),
+            totals != null ? totals.of(key) : shared.count(source.counter(), key),
             Long::sum);
       } catch (RuntimeException ex) {
         logger.debug("Keyset {}: {}", keyset.name(), failure(source.name(), ex).reason());
@@ -235,7 +319,12 @@ final class References {
   /** What the last count of a key found, unless that was long ago. */
   Optional<Found> last(long key) {
     return Optional.ofNullable(found.get(key))
-        .filter(it -> Durations.isWithin(SHOWN, it.validity().at(), clock.instant()));
+        .filter(
+            it ->
+                Durations.isWithin(
+                    Collections.max(List.of(SHOWN, it.validity().length().multipliedBy(2))),
+                    it.validity().at(),
+                    clock.instant()));
   }
 
   /** The same, as long as it spares the database another count. */
@@ -251,8 +340,9 @@ final class References {
     if (!passes.isEmpty()) {
       Instant at = Collections.min(passes.values().stream().map(OnePassCount.Totals::at).toList());
       boolean isPartial = passes.values().stream().anyMatch(OnePassCount.Totals::isPartial);
+      SharedCount unused = begin(Stream.empty(), keys, false);
       for (long key : keys) {
-        KeysetStatus.References found = shown(key, passes.keySet(), passes, at);
+        KeysetStatus.References found = shown(key, passes.keySet(), passes, unused, at);
         if (!isPartial || found.count() > 0) {
           last.merge(
               key,
@@ -265,7 +355,19 @@ final class References {
         }
       }
     }
+    for (long key : keys) {
+      last(key).filter(it -> it.row() != null).ifPresent(it -> showRow(key, it, last));
+    }
     return last;
+  }
+
+  /** Shows the row of a check as a lower bound, unless a count has found rows or is newer. */
+  private static void showRow(long key, Found row, Map<Long, KeysetStatus.References> counts) {
+    Instant at = row.validity().at();
+    counts.merge(
+        key,
+        count(Map.of(row.source().name(), 1L), /* isComplete= */ false, at),
+        (counted, one) -> counted.count() > 0 || counted.countedAt().isAfter(at) ? counted : one);
   }
 
   /** How many references to a key a source had in a count since the last run. Sends no query. */
@@ -304,6 +406,11 @@ final class References {
   void expire() {
     found.clear();
     counts.clear();
+  }
+
+  /** A run of any keyset has visited some data, so that findings in that data no longer hold. */
+  void rewritten(Set<String> data) {
+    found.values().removeIf(it -> !it.failed() && data.contains(it.source().counter().what()));
   }
 
   /** A run has ended, so that earlier counts in the background no longer hold. */

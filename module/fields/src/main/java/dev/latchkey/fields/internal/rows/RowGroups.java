@@ -21,10 +21,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +69,14 @@ public final class RowGroups<I> {
 
   private final Filter isCiphertext;
 
-  private RowGroups(Column<I> column, Syntax syntax, Filter isCiphertext) {
+  private final StoredForm form;
+
+  private RowGroups(Column<I> column, Syntax syntax, StoredForm form) {
     this.column = column;
     this.sql = column.sql();
     this.syntax = syntax;
-    this.isCiphertext = isCiphertext;
+    this.form = form;
+    this.isCiphertext = CiphertextCondition.of(sql.source(), form, syntax);
   }
 
   /** Asks the database for the type of the column. */
@@ -87,8 +94,8 @@ public final class RowGroups<I> {
                 syntax,
                 switch (none.getMetaData().getColumnType(1)) {
                   case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
-                      CiphertextCondition.of(source, StoredForm.BYTES, syntax);
-                  default -> CiphertextCondition.of(source, StoredForm.TEXT, syntax);
+                      StoredForm.BYTES;
+                  default -> StoredForm.TEXT;
                 });
           }
         });
@@ -109,38 +116,91 @@ public final class RowGroups<I> {
 
   /** The groups in a range, without rows that store nothing. */
   public List<Group> in(Filter range) {
-    boolean hasOwnEncoding = column.encoding().isText() && column.encoding().marker() == null;
-    return syntax.comparesBytes() && !hasOwnEncoding
-        ? column.counted(connection -> query(range, connection))
-        : read(range);
+    return areFoundInDatabase() ? in(range, List.of(this)).get(0) : read(range);
   }
 
-  private List<Group> query(Filter range, Connection connection) throws SQLException {
+  /** Finds the groups of each of several columns with one statement. */
+  static List<List<Group>> in(Filter range, List<RowGroups<?>> columns) {
+    return columns.get(0).column.counted(connection -> query(range, columns, connection));
+  }
+
+  boolean areFoundInDatabase() {
+    boolean hasOwnEncoding = column.encoding().isText() && column.encoding().marker() == null;
+    return syntax.comparesBytes() && !hasOwnEncoding;
+  }
+
+  /** What the rows of a group have in common. The head is in hexadecimal. */
+  private record Kind(Content content, @Nullable String head) {}
+
+  /** The database sends a row for each combination of groups, and no beginning of a plaintext. */
+  private static List<List<Group>> query(
+      Filter range, List<RowGroups<?>> columns, Connection connection) throws SQLException {
+    StringJoiner names = new StringJoiner(", ");
+    StringJoiner kinds = new StringJoiner(", ");
+    StringJoiner hasValue = new StringJoiner(" or ", "(", ")");
+    List<Object> parameters = new ArrayList<>();
+    List<Map<Kind, Long>> counts = new ArrayList<>();
+    for (RowGroups<?> each : columns) {
+      names.add("c%1$s, h%1$s".formatted(counts.size()));
+      kinds.add(each.kind(counts.size(), parameters));
+      hasValue.add(each.sql.hasValue());
+      counts.add(new LinkedHashMap<>());
+    }
+    parameters.addAll(range.parameters());
     String query =
-        ("select c, h, count(*) from (select c, %s as h from (select case when %s is null then"
-                + " 'NULL' when %s then 'CIPHERTEXT' else 'PLAINTEXT' end as c, %s as h from %s"
-                + " where %s%s) contents) heads group by c, h")
-            .formatted(
-                sql.isComputed() ? "h" : "case when c = 'CIPHERTEXT' then h end",
-                sql.source(),
-                isCiphertext.conditions().get(0),
-                head(),
-                sql.table(),
-                sql.hasValue(),
-                range.appended());
-    List<Group> groups = new ArrayList<>();
+        "select count(*), %1$s from (select %2$s from %3$s where %4$s%5$s) heads group by %1$s"
+            .formatted(names, kinds, columns.get(0).sql.table(), hasValue, range.appended());
     try (PreparedStatement statement = connection.prepareStatement(query)) {
-      IdColumns.set(statement, 1, isCiphertext.and(range).parameters());
+      IdColumns.set(statement, 1, parameters);
       try (ResultSet row = statement.executeQuery()) {
         while (row.next()) {
-          Content content = Content.valueOf(row.getString(1));
-          byte[] head = row.getBytes(2);
-          Filter rows = range.and(with(content)).and(beginningWith(head));
-          long key = head == null ? KeyIds.NONE : keyOf(head);
-          groups.add(new Group(content, key, row.getLong(3), most -> firstIds(rows, most)));
+          for (int i = 0; i < counts.size(); i++) {
+            String content = row.getString(2 * i + 2);
+            byte[] head = row.getBytes(2 * i + 3);
+            if (content != null) {
+              Kind kind =
+                  new Kind(
+                      Content.valueOf(content),
+                      head == null ? null : HexFormat.of().formatHex(head));
+              counts.get(i).merge(kind, row.getLong(1), Long::sum);
+            }
+          }
         }
       }
     }
+    return IntStream.range(0, counts.size())
+        .mapToObj(i -> columns.get(i).groups(range, counts.get(i)))
+        .toList();
+  }
+
+  /** Selects the content and the head of a row. The content is null if the row stores nothing. */
+  private String kind(int number, List<Object> parameters) {
+    Filter quick =
+        form == StoredForm.TEXT
+            ? syntax.beginsWith(sql.source(), List.of(StoredForm.MARKER))
+            : isCiphertext;
+    String condition = quick.conditions().get(0);
+    parameters.addAll(quick.parameters());
+    parameters.addAll(sql.isComputed() ? List.of() : quick.parameters());
+    return ("case when %2$s is not null and %1$s then 'CIPHERTEXT' when %2$s is not null then 'PLAINTEXT'"
+            + " when %3$s then 'NULL' end as c%5$s, %4$s as h%5$s")
+        .formatted(
+            condition,
+            sql.source(),
+            sql.hasValue(),
+            sql.isComputed() ? head() : "case when %s then %s end".formatted(condition, head()),
+            number);
+  }
+
+  private List<Group> groups(Filter range, Map<Kind, Long> counts) {
+    List<Group> groups = new ArrayList<>();
+    counts.forEach(
+        (kind, count) -> {
+          byte[] head = kind.head == null ? null : HexFormat.of().parseHex(kind.head);
+          Filter rows = range.and(with(kind.content)).and(beginningWith(head));
+          long key = head == null ? KeyIds.NONE : keyOf(head);
+          groups.add(new Group(kind.content, key, count, most -> firstIds(rows, most)));
+        });
     return groups;
   }
 

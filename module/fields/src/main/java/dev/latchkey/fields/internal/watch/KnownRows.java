@@ -406,16 +406,35 @@ public final class KnownRows
         .orElse(null);
   }
 
-  /** Tries twice, since only the second failure in a row is a problem. */
   @Override
   public void inspect() {
-    List<RegisteredColumn> registered = columns.stream().map(WatchedColumn::column).toList();
-    pairing.tables().judgeSkippedTables(registered);
-    pairs.keySet().forEach(each -> each.step(true));
-    for (WatchedColumn each : columns) {
-      for (int attempt = 0; attempt < 2 && (!each.isCounted() || each.failures() == 1); attempt++) {
-        Optional<OnePassCount.Totals> ignored = each.countNow();
-      }
+    inspect(columns);
+  }
+
+  /** The problems of a value and those of its index depend on each other, so it counts both. */
+  @Override
+  public void inspect(String keyset) {
+    List<Column<?>> own =
+        columns.stream()
+            .map(WatchedColumn::column)
+            .filter(each -> each.keyset().equals(keyset))
+            .<Column<?>>map(RegisteredColumn::direct)
+            .toList();
+    inspect(
+        columns.stream()
+            .filter(each -> own.stream().anyMatch(it -> haveSameSource(it, each.column().direct())))
+            .toList());
+  }
+
+  /** Tries twice, since only the second failure in a row is a problem. */
+  private void inspect(List<WatchedColumn> some) {
+    pairing.tables().judgeSkippedTables(columns.stream().map(WatchedColumn::column).toList());
+    pairs.keySet().stream()
+        .filter(pair -> some.stream().anyMatch(each -> pair.has(each.column())))
+        .forEach(pair -> pair.step(true));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      WatchedColumn.countByTable(
+          some.stream().filter(each -> !each.isCounted() || each.failures() == 1).toList());
     }
   }
 

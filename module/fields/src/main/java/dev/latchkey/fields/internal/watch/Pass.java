@@ -1,6 +1,7 @@
 package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.rows.RowGroups;
+import dev.latchkey.fields.internal.rows.TableGroups;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.Ranges;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
@@ -69,6 +70,7 @@ final class Pass {
   private final Instant beganAt;
 
   private final boolean isAsked;
+  private final @Nullable TableGroups table;
   private final Deque<Supplier<Walk<?>>> waiting = new ArrayDeque<>();
   private final List<Walk<?>> walks = new ArrayList<>();
 
@@ -79,17 +81,23 @@ final class Pass {
   private boolean seesAllRows = true;
   private boolean hasAllReferences;
 
+  /**
+   * Sends no query.
+   *
+   * @param table reads the table for all columns of a request; null if the pass is unasked
+   */
   Pass(
       RegisteredColumn column,
       UsableKeys keys,
       @Nullable IndexSample sample,
       Instant now,
-      boolean isAsked) {
+      @Nullable TableGroups table) {
     this.column = column;
     this.keys = keys;
     this.sample = sample;
     this.beganAt = now;
-    this.isAsked = isAsked;
+    this.isAsked = table != null;
+    this.table = table;
     this.hasAllReferences = !keys.someLackId();
   }
 
@@ -120,11 +128,12 @@ final class Pass {
 
   private Walk<?> begin(RegisteredColumn.Part part) {
     seesAllRows &= part.hidden().get().isEmpty();
-    return begin(part.column().alongIndex());
+    return begin(
+        part.column().alongIndex(), table == null ? null : table.of(part.column()).orElse(null));
   }
 
-  private <I> Walk<I> begin(Column<I> rows) {
-    Walk<I> walk = new Walk<>(rows, RowGroups.of(rows));
+  private <I> Walk<I> begin(Column<I> rows, @Nullable List<TableGroups.Range> counted) {
+    Walk<I> walk = new Walk<>(rows, RowGroups.of(rows), counted);
     hasAllReferences &= rows.route().tenant() == null && !walk.groups.omitsHistory();
     walk.chooseStart();
     walks.add(walk);
@@ -160,11 +169,16 @@ final class Pass {
     private final RowGroups<I> groups;
     private final Ranges<I> ranges;
     private final IndexSample.@Nullable Draw<I> draw;
+
+    /** All ranges, if they were read together with other columns. */
+    private final @Nullable List<TableGroups.Range> counted;
+
     private boolean isInParts;
     private Tally tally = Tally.EMPTY;
 
-    Walk(Column<I> rows, RowGroups<I> groups) {
+    Walk(Column<I> rows, RowGroups<I> groups, @Nullable List<TableGroups.Range> counted) {
       this.rows = rows;
+      this.counted = counted;
       this.groups = groups;
       this.ranges = Ranges.ofAtMost(RANGE, rows);
       this.draw =
@@ -181,6 +195,10 @@ final class Pass {
     }
 
     Share step() {
+      if (counted != null) {
+        counted.forEach(range -> tally = with(range.rows(), range.groups()));
+        return end();
+      }
       if (isInParts && !rows.sql().hasKey()) { // it has no parts, so it is counted only on request
         seesAllRows = false;
         hasSkipped = true;
@@ -192,22 +210,31 @@ final class Pass {
       int weight = ranges.areScattered() ? SCATTERED : 1;
       while (left > 0 && !ranges.hasEnded()) {
         long passed = ranges.passed();
-        long counted = tally.rows();
-        tally = ranges.next((int) Math.max(1, left / weight), this::with).orElse(tally);
-        left -= weight * Math.max(ranges.passed() - passed, tally.rows() - counted);
+        long before = tally.rows();
+        tally =
+            ranges
+                .next((int) Math.max(1, left / weight), range -> with(range, groups.in(range)))
+                .orElse(tally);
+        left -= weight * Math.max(ranges.passed() - passed, tally.rows() - before);
       }
-      if (!ranges.hasEnded()) {
-        waiting.add(() -> this);
-      } else if (draw != null) {
-        draw.end();
+      if (ranges.hasEnded()) {
+        return end();
       }
-      return new Share(rows, tally, ranges.hasEnded());
+      waiting.add(() -> this);
+      return new Share(rows, tally, false);
     }
 
-    private Tally with(Filter range) {
+    private Share end() {
+      if (draw != null) {
+        draw.end();
+      }
+      return new Share(rows, tally, true);
+    }
+
+    private Tally with(Filter range, List<RowGroups.Group> found) {
       Tally sum = tally;
       boolean hasCiphertexts = false;
-      for (RowGroups.Group each : groups.in(range)) {
+      for (RowGroups.Group each : found) {
         hasCiphertexts |= each.content() == RowGroups.Content.CIPHERTEXT;
         sum = sum.plus(each, keys);
       }

@@ -1,16 +1,22 @@
 package dev.latchkey.fields.internal.watch;
 
+import dev.latchkey.fields.internal.rows.TableGroups;
 import dev.latchkey.fields.internal.value.ValueCipher;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What this instance knows about the rows of one column, and the passes that find it out. */
@@ -138,9 +144,9 @@ final class WatchedColumn implements OnePassCount {
     }
   }
 
-  private synchronized Pass begin(boolean isAsked) {
-    newest = new Pass(column, keys.get(), sample, clock.instant(), isAsked);
-    unasked = isAsked ? null : newest;
+  private synchronized Pass begin(@Nullable TableGroups requestedTable) {
+    newest = new Pass(column, keys.get(), sample, clock.instant(), requestedTable);
+    unasked = requestedTable == null ? newest : null;
     return newest;
   }
 
@@ -153,7 +159,10 @@ final class WatchedColumn implements OnePassCount {
       if (requested.get() > 0) {
         return;
       }
-      pass = unasked == null || unasked.hasEnded() || isOutdated() ? begin(false) : unasked;
+      pass =
+          unasked == null || unasked.hasEnded() || isOutdated()
+              ? begin(/* requestedTable= */ null)
+              : unasked;
     }
     advance(pass, false);
   }
@@ -212,15 +221,50 @@ final class WatchedColumn implements OnePassCount {
 
   @Override
   public Optional<OnePassCount.Totals> countNow() {
-    requested.incrementAndGet();
+    return Optional.ofNullable(countByTable(List.of(this)).get(this));
+  }
+
+  @Override
+  public Map<OnePassCount, Totals> countAllNow(List<OnePassCount> columns) {
+    return countByTable(
+        columns.stream()
+            .filter(WatchedColumn.class::isInstance)
+            .map(WatchedColumn.class::cast)
+            .toList());
+  }
+
+  /** Counts columns on this thread, and reads each of their tables once. */
+  static Map<OnePassCount, Totals> countByTable(List<WatchedColumn> columns) {
+    Map<OnePassCount, Totals> totals = new HashMap<>();
+    columns.stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.column.direct().sql().table(), each.column.direct().route()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .forEach(table -> countTable(table, totals));
+    return totals;
+  }
+
+  private static void countTable(List<WatchedColumn> columns, Map<OnePassCount, Totals> totals) {
+    TableGroups table =
+        new TableGroups(
+            columns.stream().<Column<?>>map(each -> each.column.direct()).toList(), Pass.RANGE);
+    columns.forEach(each -> each.requested.incrementAndGet());
     try {
-      Pass pass = begin(true);
-      while (!pass.hasEnded()) {
-        advance(pass, true);
-      }
-      return totals(pass.result()).filter(it -> !it.isPartial());
+      // all passes begin before the table is read, so that a run or a rotation outdates them all
+      Map<WatchedColumn, Pass> passes = new LinkedHashMap<>();
+      columns.forEach(each -> passes.put(each, each.begin(table)));
+      passes.forEach(
+          (each, pass) -> {
+            while (!pass.hasEnded()) {
+              each.advance(pass, true);
+            }
+            each.totals(pass.result()).ifPresent(it -> totals.put(each, it));
+          });
     } finally {
-      requested.decrementAndGet();
+      columns.forEach(each -> each.requested.decrementAndGet());
     }
   }
 

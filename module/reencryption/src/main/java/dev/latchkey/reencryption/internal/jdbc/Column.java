@@ -8,7 +8,6 @@ import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.dialect.Dialects;
-import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -57,17 +56,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** How many rows a run reads. */
   public long total() {
-    return countInRanges(sql.count(), List.of());
-  }
-
-  /** Runs a count that ends with a condition, in ranges if the database cancels it. */
-  long countInRanges(String query, List<?> parameters) {
-    return Ranges.sum(
-        this,
-        range -> {
-          Filter rows = new Filter(List.of(), parameters).and(range);
-          return counted(each -> count(each, query + rows.appended(), rows.parameters()));
-        });
+    return TableCounter.alone().total(this);
   }
 
   /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption.internal.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding.Text;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter.Selection;
 import dev.latchkey.sql.internal.catalog.Syntax;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.syntax.Filter;
@@ -14,8 +15,13 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the ciphertexts of a key, in the database as far as that gives the same answer. */
 public final class PrefixCounter<I> {
@@ -27,23 +33,89 @@ public final class PrefixCounter<I> {
   private final JdbcColumnSql<I> sql;
   private final int pageSize;
   private final boolean hasHistory;
+  private final TableCounter table;
 
-  private PrefixCounter(Column<I> column, int pageSize, boolean hasHistory) {
+  private PrefixCounter(Column<I> column, int pageSize, boolean hasHistory, TableCounter table) {
     this.hasHistory = hasHistory;
     this.column = column;
     this.sql = column.sql();
     this.pageSize = pageSize;
+    this.table = table;
   }
 
   /** Includes earlier versions of rows, which need their keys as well. */
-  public static <I> PrefixCounter<I> of(Column<I> column, int pageSize) {
+  public static <I> PrefixCounter<I> of(Column<I> column, int pageSize, TableCounter table) {
     boolean hasHistory = column.query("counted", each -> column.entry(each).hasHistory());
     return new PrefixCounter<>(
         hasHistory
             ? new Column<>(column.sql().withHistory(), column.encoding(), column.route())
             : column,
         pageSize,
-        hasHistory);
+        hasHistory,
+        table);
+  }
+
+  /**
+   * Prepares one statement for some prefixes in the columns of a table.
+   *
+   * @param usual the prefix that most other values have
+   */
+  public static TableCounter together(
+      List<Column<?>> columns, List<byte[]> prefixes, Supplier<byte[]> usual, boolean stopsEarly) {
+    return new TableCounter(
+        columns,
+        column ->
+            column.query(
+                "counted", connection -> select(column, prefixes, usual, connection).stream()),
+        stopsEarly);
+  }
+
+  private static List<Selection> select(
+      Column<?> column, List<byte[]> prefixes, Supplier<byte[]> usual, Connection connection)
+      throws SQLException {
+    List<Selection> all = new ArrayList<>();
+    for (byte[] prefix : prefixes) {
+      select(column, prefix, connection).ifPresent(all::add);
+    }
+    TextHeads heads = all.isEmpty() ? null : headsOf(column, prefixes.get(0));
+    if (heads != null) {
+      List<String> known =
+          Stream.concat(prefixes.stream(), Stream.of(usual.get()))
+              .flatMap(each -> heads.of(each).stream())
+              .toList();
+      Filter isKnown = Dialects.of(connection).beginsWith(column.sql().column(), known);
+      String name = column.sql().column();
+      String others = "%s is not null and not (%s)".formatted(name, isKnown.conditions().get(0));
+      all.add(Selection.ofDoubts(column, Filter.of(others, isKnown.parameters())));
+    }
+    return all;
+  }
+
+  /** Selects values that have a prefix; empty if the database cannot tell. */
+  private static Optional<Selection> select(Column<?> column, byte[] prefix, Connection connection)
+      throws SQLException {
+    Syntax syntax = Dialects.of(connection);
+    String name = column.sql().column();
+    if (!column.encoding().isText()) {
+      Filter between =
+          Filter.of("%s >= ? and %s < ?".formatted(name, name), List.of(prefix, next(prefix)));
+      return syntax.comparesBytes()
+              || !List.of(Types.BLOB, Types.LONGVARBINARY).contains(column.jdbcType(connection))
+          ? Optional.of(Selection.of(column, between))
+          : Optional.empty();
+    }
+    String marker = column.encoding().marker();
+    return Optional.ofNullable(marker)
+        .map(it -> TextHeads.marked(it, prefix))
+        .or(() -> Optional.ofNullable(headsOf(column, prefix)).map(it -> it.of(prefix)))
+        .filter(heads -> syntax.comparesBytes() && !heads.isEmpty())
+        .map(heads -> Selection.of(column, syntax.beginsWith(name, heads)));
+  }
+
+  /** Null unless the application encodes the column, with the prefix in the first characters. */
+  private static @Nullable TextHeads headsOf(Column<?> column, byte[] prefix) {
+    Text text = column.encoding().text();
+    return text == null || column.encoding().marker() != null ? null : TextHeads.of(text, prefix);
   }
 
   /**
@@ -53,45 +125,49 @@ public final class PrefixCounter<I> {
    * @return empty if all values must be {@linkplain #read read}
    */
   public OptionalLong count(byte[] prefix, Predicate<byte[]> hasPrefix) {
-    Text text = column.encoding().text();
-    String marker = column.encoding().marker();
-    if (text == null) {
-      return column.counted(this::comparesValues)
-          ? OptionalLong.of(column.countInRanges(sql.countBetween(), List.of(prefix, next(prefix))))
-          : OptionalLong.empty();
-    }
-    Syntax syntax = column.query("counted", Dialects::of);
-    if (!syntax.comparesBytes()) {
+    Selection selection =
+        column.query("counted", each -> select(column, prefix, each)).orElse(null);
+    if (selection == null) {
       return OptionalLong.empty();
     }
-    if (marker != null) {
-      return OptionalLong.of(countMarked(TextHeads.marked(marker, prefix), syntax));
+    TextHeads heads = headsOf(column, prefix);
+    if (heads == null
+        || table.hasNoDoubts(column)
+        || (table.stopsEarly() && table.count(selection) > 0 && table.hasStopped())) {
+      return OptionalLong.of(table.count(selection));
     }
-    TextHeads heads = TextHeads.of(text, prefix);
-    return heads == null
-        ? OptionalLong.empty()
-        : OptionalLong.of(Ranges.sum(column, range -> countText(heads, hasPrefix, range, syntax)));
+    return OptionalLong.of(sum(range -> countText(heads, hasPrefix, range)));
   }
 
   /** Reads all values, and counts those that match. */
   public long read(Predicate<byte[]> matches) {
-    return Ranges.sum(column, range -> read(range, matches));
+    return sum(range -> read(range, matches));
+  }
+
+  private long sum(ToLongFunction<Filter> count) {
+    return Ranges.map(column, count::applyAsLong, it -> table.hasStopped()).stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   private long read(Filter filter, Predicate<byte[]> matches) {
-    if (hasHistory) {
-      return column.counted(connection -> readVersions(filter, matches, connection));
-    }
+    return hasHistory
+        ? column.counted(connection -> readVersions(filter, matches, connection))
+        : read(column.alongIndex(), filter, matches);
+  }
+
+  private <J> long read(Column<J> ordered, Filter filter, Predicate<byte[]> matches) {
     long count = 0;
-    for (Pages<?> rows =
-            new Pages<>(
-                column.alongIndex(),
-                /* after= */ null,
-                pageSize,
-                /* associatedData= */ null,
-                filter);
-        rows.hasNext(); ) {
-      count += matches.test(rows.next().bytes()) ? 1 : 0;
+    Pages<J> rows =
+        new Pages<>(ordered, /* after= */ null, pageSize, /* associatedData= */ null, filter);
+    while (!table.hasStopped() && rows.hasNext()) {
+      StoredRow<J> row = rows.next();
+      count += matches.test(row.bytes()) ? 1 : 0;
+      if (count > 0 && table.stopsEarly()) {
+        IdColumns<J> id = ordered.sql().id();
+        Filter same = Filter.of(id.equal(), id.values(row.id()));
+        table.stopAt(column, () -> column.counted(each -> readVersions(same, matches, each)) > 0);
+      }
     }
     return count;
   }
@@ -114,11 +190,6 @@ public final class PrefixCounter<I> {
     return count;
   }
 
-  private boolean comparesValues(Connection connection) throws SQLException {
-    return Dialects.of(connection).comparesBytes()
-        || !List.of(Types.BLOB, Types.LONGVARBINARY).contains(column.jdbcType(connection));
-  }
-
   /** The first bytes after every value with the prefix, whose first byte is 1. */
   private static byte[] next(byte[] prefix) {
     byte[] next = prefix.clone();
@@ -129,21 +200,12 @@ public final class PrefixCounter<I> {
     return next;
   }
 
-  private long countMarked(List<String> heads, Syntax syntax) {
-    String first = heads.get(0);
-    String head = syntax.head(sql.column(), first.codePointCount(0, first.length()));
-    String query = sql.countWhere("%s in (%s)".formatted(head, IdColumns.marks(heads.size())));
-    List<byte[]> bytes = heads.stream().map(each -> each.getBytes(UTF_8)).toList();
-    return column.countInRanges(query, bytes);
-  }
-
   /**
    * The database counts the texts that begin as the encoder writes them. All others are read, since
    * they may be ciphertexts with whitespace or in another alphabet.
    */
-  private long countText(
-      TextHeads heads, Predicate<byte[]> hasPrefix, Filter range, Syntax syntax) {
-    String head = syntax.head(sql.column(), heads.length());
+  private long countText(TextHeads heads, Predicate<byte[]> hasPrefix, Filter range) {
+    String head = column.query("counted", Dialects::of).head(sql.column(), heads.length());
     List<byte[]> known = new ArrayList<>();
     long counted = column.counted(each -> countKnown(heads, head, range, known, each));
     String others = "%s not in (%s)".formatted(head, IdColumns.marks(known.size()));

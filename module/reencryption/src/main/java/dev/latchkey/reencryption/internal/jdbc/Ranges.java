@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,20 +118,21 @@ public final class Ranges<I> {
   }
 
   /**
-   * Adds up a count for filters that together select each row once. Tries the whole table first.
+   * Runs a query for filters that together select each row once, until a result suffices. Tries the
+   * whole table first.
    */
-  static long sum(Column<?> column, ToLongFunction<Filter> count) {
-    Optional<Long> whole =
-        new Ranges<>(column, Stage.WHOLE_TABLE, MOST_ROWS).next(count::applyAsLong);
-    if (whole.isPresent()) {
-      return whole.get();
+  static <T> List<T> map(Column<?> column, Function<Filter, T> query, Predicate<T> suffices) {
+    Optional<T> last = new Ranges<>(column, Stage.WHOLE_TABLE, MOST_ROWS).next(query);
+    if (last.isPresent()) {
+      return List.of(last.get());
     }
     Ranges<?> ranges = new Ranges<>(column.alongIndex(), Stage.ROWS_WITHOUT_ID, MOST_ROWS);
-    long sum = 0;
-    while (!ranges.hasEnded()) {
-      sum += ranges.next(count::applyAsLong).orElse(0L);
+    List<T> results = new ArrayList<>();
+    while (!ranges.hasEnded() && last.filter(suffices).isEmpty()) {
+      last = ranges.next(query);
+      last.ifPresent(results::add);
     }
-    return sum;
+    return results;
   }
 
   public boolean hasEnded() {

@@ -29,6 +29,18 @@ record TextHeads(Text text, byte[] prefix, int length, String rest) {
         .toList();
   }
 
+  /**
+   * The heads that the encoder writes for a prefix: several if the last character has more bits.
+   */
+  List<String> of(byte[] wanted) {
+    return IntStream.range(0, 256)
+        .mapToObj(next -> text.encode().apply(sample(wanted, next, SAMPLE_LENGTH)))
+        .map(encoded -> encoded.substring(0, length))
+        .distinct()
+        .filter(head -> Arrays.equals(prefixOf(head), wanted))
+        .toList();
+  }
+
   /** Tries the encoding. Null if it does not keep the first bytes in the first characters. */
   static @Nullable TextHeads of(Text text, byte[] prefix) {
     try {

@@ -1,5 +1,7 @@
 package dev.latchkey.sql.internal.catalog;
 
+import dev.latchkey.sql.internal.syntax.Filter;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -61,6 +63,17 @@ public interface Syntax {
   /** The first characters of a column, in UTF-8. */
   default String head(String column, int length) {
     return utf8("substring(%s, 1, %s)".formatted(column, length));
+  }
+
+  /** Selects the texts that begin exactly with one of some heads, which have the same length. */
+  default Filter beginsWith(String column, List<String> heads) {
+    String first = heads.get(0);
+    return Filter.of(
+        "%s in (%s)"
+            .formatted(
+                head(column, first.codePointCount(0, first.length())),
+                String.join(", ", Collections.nCopies(heads.size(), "?"))),
+        heads.stream().map(each -> each.getBytes(StandardCharsets.UTF_8)).toList());
   }
 
   /**

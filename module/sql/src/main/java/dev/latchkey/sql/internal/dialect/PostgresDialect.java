@@ -10,6 +10,7 @@ import dev.latchkey.sql.internal.catalog.Relation;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.catalog.Trigger;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -172,6 +173,22 @@ final class PostgresDialect extends Dialect {
   @Override
   public String head(String column, int length) {
     return utf8("substring(cast(%s as text), 1, %s)".formatted(column, length));
+  }
+
+  /** Tries {@code like} first, which is several times faster than the conversion to bytes. */
+  @Override
+  public Filter beginsWith(String column, List<String> heads) {
+    String start = heads.get(0).replaceFirst("(?s)[^A-Za-z0-9:+/.-].*", "");
+    for (String each : heads) {
+      while (!each.startsWith(start)) {
+        start = start.substring(0, start.length() - 1);
+      }
+    }
+    String like = "cast(%s as text) collate \"C\" like '%s%%'".formatted(column, start);
+    Filter exact = super.beginsWith(column, heads);
+    return heads.equals(List.of(start))
+        ? Filter.of(like)
+        : Filter.of(like + exact.appended(), exact.parameters());
   }
 
   @Override
