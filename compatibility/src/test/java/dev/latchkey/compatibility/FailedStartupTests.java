@@ -29,6 +29,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.Assert;
 
 /** A startup that fails because of a secret says why, and prints no piece of the secret. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -106,6 +107,17 @@ final class FailedStartupTests {
   }
 
   @Test
+  void keepsTheReasonOfASetterThatRejectsASecret() {
+    Twin twin = twin(Jasypt.ABSENT, "unused").imported("key", "canary${a}");
+
+    assertThatException().isThrownBy(() -> twin.start(Checked.class));
+
+    assertThat(output)
+        .contains("Property: imported.key", "****** has fewer than 32 bytes")
+        .doesNotContain("canary");
+  }
+
+  @Test
   void leavesAFailureWithoutASecretToSpringBoot() {
     assertThatException().isThrownBy(() -> twin(Jasypt.ABSENT, "a").start(Rejected.class));
 
@@ -173,6 +185,15 @@ final class FailedStartupTests {
     @Bean
     String key(Settings settings) throws IOException {
       return settings.secret().getContentAsString(UTF_8);
+    }
+  }
+
+  @EnableConfigurationProperties
+  @ConfigurationProperties("imported")
+  static class Checked {
+
+    void setKey(String key) {
+      Assert.isTrue(key.length() >= 32, key + " has fewer than 32 bytes");
     }
   }
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -113,12 +112,12 @@ final class SecretBindFailureAnalyzer extends AbstractFailureAnalyzer<Throwable>
   /** Recognizes a secret by its property, which also works before there is a context. */
   private @Nullable FailureAnalysis ofBinding(Throwable failure) {
     BindException cause = findCause(failure, BindException.class);
-    if (cause == null || (beans != null && cause.getCause() instanceof BindValidationException)) {
-      return null; // after a validation, the property is only the last one that was bound
-    }
-    ConfigurationProperty property = cause.getProperty();
-    if (property == null || !isSecret(property)) {
+    ConfigurationProperty property = cause != null ? cause.getProperty() : null;
+    if (cause == null || property == null || !isSecret(property)) {
       return null;
+    }
+    if (beans != null && !cause.getName().equals(property.getName())) {
+      return null; // a setter or a validation has failed, and its message is the diagnosis
     }
     LatchkeyException shown =
         new LatchkeyException(

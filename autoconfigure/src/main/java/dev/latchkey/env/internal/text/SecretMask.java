@@ -3,6 +3,7 @@ package dev.latchkey.env.internal.text;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,10 +36,14 @@ public final class SecretMask {
   public String apply(String message) {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
-      BitSet positions = runs(secret, message);
-      pieces(secret, message)
-          .flatMap(piece -> piece.matcher(message).results())
-          .forEach(match -> positions.set(match.start(), match.end()));
+      BitSet positions = new BitSet();
+      // Spring Boot reports the raw value of an imported property, which is quoted.
+      for (String form : List.of(secret, Placeholders.quote(secret))) {
+        positions.or(runs(form, message));
+        pieces(form, message)
+            .flatMap(piece -> piece.matcher(message).results())
+            .forEach(match -> positions.set(match.start(), match.end()));
+      }
       if (!positions.isEmpty()) {
         found.add(secret);
         hidden.or(positions);
