@@ -228,6 +228,21 @@ class MigrateImportsTests {
     assertThat(shop.files.resource(file)).hasContent(LOCAL);
   }
 
+  @ParameterizedTest
+  @CsvSource({"dev, prod, false", "local | dev, prod, false", "dev, dev, true", "qa, prod, true"})
+  void movesAnIgnoredImportOfADevelopmentProfileOnlyIfThatIsSelected(
+      String importer, String selected, boolean moves) throws Exception {
+    ignorePrivateFiles();
+    shop.configure(
+        "#---\nspring.config.activate.on-profile=%s\nspring.config.import=optional:private.yml"
+            .formatted(importer));
+    shop.files.resource("private.yml", LOCAL);
+
+    shop.ok("migrate --apply --profiles", selected);
+
+    assertThat(shop.files.resource("private.yml")).content().contains(moves ? "${vault@" : LOCAL);
+  }
+
   private void ignorePrivateFiles() throws Exception {
     Path directory = shop.files.file(".gitignore", "private*\n*-local.*\n").directory();
     assertThat(Terminal.execute(new ProcessBuilder("git", "init", directory.toString()), "").code())

@@ -30,6 +30,10 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
         .findFirst();
   }
 
+  public boolean isForDevelopment() {
+    return !profiles.isEmpty() && DEVELOPMENT.containsAll(profiles);
+  }
+
   /** The names of the profiles and of the platform. */
   public List<String> names() {
     List<String> names = new ArrayList<>(profiles);

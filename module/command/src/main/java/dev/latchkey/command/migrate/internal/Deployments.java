@@ -281,8 +281,7 @@ public final class Deployments {
 
     /** The members of a development profile's group count too. */
     boolean isForDevelopment() {
-      return !selection.profiles().isEmpty()
-          && selection.profiles().stream().allMatch(Selection.DEVELOPMENT::contains);
+      return selection.isForDevelopment();
     }
 
     boolean isServer() {

@@ -39,7 +39,7 @@ record LocalFiles(Path directory, Set<String> names) {
         for (ImportLocation each : ImportLocation.in(setting, importer.file().name()).toList()) {
           boolean isNeeded =
               !each.isOptional()
-                  || (isForAProfile(importer.activation(setting), project)
+                  || (isForADeployment(importer.activation(setting), project)
                       && !isForDevelopment(each.resolvedIn(project), configuration));
           Stream.concat(each.paths(), each.resolvedIn(project).paths())
               .distinct()
@@ -51,8 +51,12 @@ record LocalFiles(Path directory, Set<String> names) {
     return new LocalFiles(directory, names);
   }
 
-  private static boolean isForAProfile(Activation importer, Project project) {
-    return !importer.selections(new ImportedProfiles(project)).contains(Selection.DEFAULT);
+  /** Whether only a profile has the import. A development profile counts only if it is selected. */
+  private static boolean isForADeployment(Activation importer, Project project) {
+    List<Selection> selections = importer.selections(new ImportedProfiles(project));
+    return !selections.contains(Selection.DEFAULT)
+        && (!selections.stream().allMatch(Selection::isForDevelopment)
+            || importer.holdsIn(project.environment()));
   }
 
   /** The file of a development profile is not deployed, whichever profile imports it. */
