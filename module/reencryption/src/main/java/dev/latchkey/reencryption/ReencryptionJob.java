@@ -68,6 +68,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private final LateWriters writers;
   private final StepChecks checks;
   private final RunUrgency urgency;
+  private final NextPass passes;
   private final RunProblems problems;
 
   private final KeysetStore keysets;
@@ -106,15 +107,16 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.data = new JobData(data);
     this.failures = new OpenFailures(data);
     this.writers = new LateWriters(keys, interval);
-    this.checks = new StepChecks(keys, failures, this::digest, interval);
+    this.checks = new StepChecks(keys, failures, () -> this.data.digest(keys.ownData()), interval);
     this.urgency = new RunUrgency(keys, this.data, triggers, name -> lacksIndexes.test(name));
-    this.problems = new RunProblems(this.data, triggers, urgency, writers, failures);
     this.keysets = keysets;
     this.documents = new JobStore(keyset, keysets);
     this.interval = interval;
     this.heartbeat = Collections.min(List.of(interval, LONGEST_HEARTBEAT));
     this.clock = clock;
     this.createdAt = clock.instant();
+    this.passes = new NextPass(keys, this.data, triggers, checks, writers, heartbeat, clock);
+    this.problems = new RunProblems(this.data, triggers, urgency, writers, failures);
   }
 
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
@@ -227,7 +229,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       ReencryptionWork running = work;
       if (running != null) {
         JobProgress progress = running.progress();
-        run = progress.complete() ? run : reached(run, progress, running);
+        run = progress.complete() ? run : passes.reached(run, progress, running);
       }
       save(
           StepChecks.noted(run.paused(by, clock.instant()), /* wasOvertaken= */ false),
@@ -270,7 +272,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     }
     boolean wasWorking = work != null;
     if (found == null) {
-      claim(limited(requested(by, decrypts, null), rate), 0);
+      claim(limited(passes.requested(by, decrypts, null), rate), 0);
     } else {
       JobState last = found.state();
       boolean isSame = !last.progress().complete() && last.decrypts().equals(decrypts);
@@ -278,7 +280,9 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         // an automatic retry keeps the problem until it gets further, so that no alert flaps
         claim(
             limited(
-                isSame ? last.with(last.progress().retried()) : requested(by, decrypts, last),
+                isSame
+                    ? last.with(last.progress().retried())
+                    : passes.requested(by, decrypts, last),
                 rate),
             found.generation());
       } else if (!isSame) {
@@ -323,15 +327,6 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     } catch (LatchkeyException ex) {
       failure = ex;
     }
-  }
-
-  private JobState requested(String by, List<String> decrypts, @Nullable JobState last) {
-    JobState next = JobState.requested(by, clock.instant()).following(last);
-    return decrypts.isEmpty() ? next : next.decrypting(decrypts, last);
-  }
-
-  private boolean canWorkOn(JobState job) {
-    return data.plain().containsAll(job.decrypts());
   }
 
   /** Reads how far an unfinished run has come in a column. Changes nothing, so it needs no lock. */
@@ -404,7 +399,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       return !last.decryptsData() && last.progress().problem() == null;
     }
     return !checks.forbidsRuns()
-        && requester(last, known == null ? Duration.ZERO : known.age()).isPresent();
+        && passes.requester(last, known == null ? Duration.ZERO : known.age()).isPresent();
   }
 
   @Override
@@ -525,7 +520,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private void resumeIfPossible() {
     Stored found = load();
     boolean isStaged = !keys.pairs().isEmpty() || (found != null && found.state().stage() != null);
-    due(found)
+    passes
+        .due(found)
         // rows must not move to a key that a restart would lose
         .filter(next -> isStaged ? keys.isCurrentIn(keysets) : keys.isStoredIn(keysets))
         .ifPresent(next -> claim(next, found == null ? 0 : found.generation()));
@@ -550,76 +546,9 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         found.generation());
   }
 
-  /** What there is to do without a request. */
-  private Optional<JobState> due(@Nullable Stored found) {
-    if ((checks.awaitsProbe() || checks.forbidsRuns())
-        && (found == null || found.state().progress().complete())) {
-      return Optional.empty();
-    }
-    if (found == null) {
-      return requester(null, Duration.ZERO).map(by -> JobState.requested(by, clock.instant()));
-    }
-    JobState last = found.state();
-    if (!last.progress().complete()) {
-      return last.isClaimable(found.age())
-              && canWorkOn(last)
-              && (writers.reasonToWait(last).isEmpty() || checks.isOutdated(last))
-          ? Optional.of(last)
-          : Optional.empty();
-    }
-    return requester(last, found.age())
-        .map(by -> requested(by, List.of(), last))
-        .or(() -> rest(last));
-  }
-
-  private Optional<String> requester(@Nullable JobState last, Duration age) {
-    return checks
-        .due(last, age)
-        .or(() -> triggers.due(last, age))
-        .or(
-            () ->
-                last == null || checks.isPausing(last, age)
-                    ? Optional.empty()
-                    : triggers.dueAfterCount(last, age));
-  }
-
-  /** Whether the rows that a run has done need it again. */
-  private boolean isOutdated(JobState job) {
-    return triggers.precedesRotation(job) || checks.isOutdated(job);
-  }
-
-  /** Continues a re-encryption that has left out data which this instance has. */
-  private Optional<JobState> rest(JobState last) {
-    return Collections.disjoint(last.skipped(), keys.ownData())
-        ? Optional.empty()
-        : Optional.of(last.beginning(scope(isOutdated(last) ? null : last.skipped())));
-  }
-
-  /** A position says that all before it is done, which holds only for the same data and key. */
-  private JobState resumable(JobState state) {
-    JobState.Scope scope = state.scope();
-    if (scope == null
-        || (!state.decryptsData()
-            && (!LateWriters.continues(state, digest()) || isOutdated(state)))) {
-      return state.beginning(scope(null));
-    }
-    Position position = state.progress().position();
-    return position != null && data.isAmbiguous(position) ? state.beginning(scope) : state;
-  }
-
-  private JobState.Scope scope(@Nullable List<String> skipped) {
-    Stored last = stored;
-    Stage stage = checks.begin(last == null ? null : last.state().stage(), data.names());
-    return new JobState.Scope(
-        keys.metadata().active().id(), writers.marked(digest()), skipped, data.plain(), stage);
-  }
-
-  private String digest() {
-    return data.digest(keys.ownData());
-  }
-
   private void claim(JobState found, long generation) {
-    JobState state = resumable(found);
+    Stored last = stored;
+    JobState state = passes.resumable(found, last == null ? null : last.state().stage());
     String instance = InstanceName.get();
     save(state.claimedBy(instance, heartbeat), generation);
     triggers.claimed();
@@ -674,7 +603,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       keys.readData();
     }
     try {
-      save(reached(claimed.state(), progress, running), claimed.generation());
+      save(passes.reached(claimed.state(), progress, running), claimed.generation());
     } catch (WriteConflictException ex) {
       Stored found = load();
       if (found == null || work == null) {
@@ -682,7 +611,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         return;
       }
       save(
-          reached(found.state(), progress, running),
+          passes.reached(found.state(), progress, running),
           found.generation()); // the rate has changed, or the last response was lost
     }
     if (ended || progress.complete()) {
@@ -696,26 +625,6 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     } else {
       resumeIfPossible();
     }
-  }
-
-  private JobState reached(JobState state, JobProgress progress, ReencryptionWork running) {
-    return StepChecks.noted(
-        reached(state.filling(running.fills()), progress), running.wasOvertaken());
-  }
-
-  /**
-   * If the keyset has rotated meanwhile, the first rows need it again: any instance starts over.
-   */
-  private JobState reached(JobState state, JobProgress progress) {
-    if (!progress.complete() || state.decryptsData()) {
-      return state.with(progress);
-    }
-    return isOutdated(state)
-        ? state.claimedBy(null, heartbeat).beginning(scope(null))
-        : writers
-            .heldBack(state, progress)
-            .map(state.claimedBy(null, heartbeat)::with)
-            .orElseGet(() -> state.with(progress).lacking(keys.missingData()));
   }
 
   private void log(JobProgress progress, boolean ended) {
@@ -751,7 +660,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     try {
       thread.join(BATCH_TIMEOUT.toMillis());
       save(
-          reached(claimed.state().claimedBy(null, heartbeat), running.progress(), running),
+          passes.reached(claimed.state().claimedBy(null, heartbeat), running.progress(), running),
           claimed.generation());
       logger.info(
           "{}: stopped here after {}; another instance can resume it",
