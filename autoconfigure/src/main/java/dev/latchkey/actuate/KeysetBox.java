@@ -14,14 +14,12 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
-import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +64,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     Reencryption run = keyset.reencryption();
     Stream<String> tags =
         run != null && isUnfinished(run)
-            ? Stream.of(kind(run) + " is not complete")
+            ? Stream.of(RunText.kind(run) + " is not complete")
             : tasks().map(it -> "Suggested: " + it.title());
     return Markup.join(
         tags.map(it -> Markup.of(" <span class=\"tag soft\">%s</span>", it)).toList());
@@ -76,8 +74,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   Stream<Suggestion> tasks() {
     boolean columnsAdvise =
         keyset.data().stream().filter(Data::acceptsPlaintext).allMatch(this::hasOwnRow);
-    return Suggestion.of(keyset, text.now()).stream()
-        .filter(each -> !(notes.runProceeds() && each.request().equals(Request.reencrypt())))
+    return Suggestion.of(keyset, notes.run(), text.now()).stream()
+        .filter(each -> !(notes.run().proceeds() && each.request().equals(Request.reencrypt())))
         .filter(each -> !(columnsAdvise && each.equals(Suggestion.ENCRYPT_ROWS)));
   }
 
@@ -256,10 +254,6 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return !run.complete() && !run.outdated();
   }
 
-  private static String kind(Reencryption run) {
-    return run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption";
-  }
-
   private Markup reencryption(@Nullable Reencryption run) {
     if (run == null) {
       return Markup.NONE;
@@ -267,7 +261,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     Markup title =
         Markup.of(
             "%s%s, started %s",
-            kind(run), run.key() == null ? "" : " to key " + run.key(), text.time(run.startedAt()));
+            RunText.kind(run),
+            run.key() == null ? "" : " to key " + run.key(),
+            text.time(run.startedAt()));
     if (run.outdated()) {
       boolean hasRotated =
           keyset.keys().stream()
@@ -279,13 +275,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
               ? "The run left plaintext in a column that is encrypted now."
               : "The keyset has rotated since, and that key is no longer active.");
     }
-    Rows rows =
-        Objects.requireNonNullElse(
-            run.rows(),
-            new Rows(
-                run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
+    Rows rows = RunText.rows(run);
     Long remaining = run.complete() ? null : rows.remaining();
-    boolean isHalted = RunPause.holds(run) || run.problem() != null;
+    boolean isHalted = notes.run().isPaused() || run.problem() != null;
     Duration left =
         isHalted || remaining == null || remaining == 0 || rows.perSecond() == 0
             ? null
@@ -305,8 +297,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         left == null
             ? ""
             : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
-        RunText.limit(notes.rate()),
-        run.problem() == null || RunPause.holds(run) ? "" : ". " + run.problem(),
+        RunText.limit(notes.run()),
+        run.problem() == null || notes.run().isPaused() ? "" : ". " + run.problem(),
         run.complete()
             ? Markup.NONE
             : TimeLine.share(isHalted ? "halted" : "active", share, 1, left),
@@ -317,11 +309,11 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 String.join(", ", run.triggers())));
   }
 
-  private static String state(Reencryption run) {
+  private String state(Reencryption run) {
     if (run.complete()) {
       return run.failed() > 0 ? "ended with failed rows, " : "done, ";
     }
-    return RunPause.holds(run) ? "paused, " : "";
+    return notes.run().isPaused() ? "paused, " : "";
   }
 
   private Markup signing() {

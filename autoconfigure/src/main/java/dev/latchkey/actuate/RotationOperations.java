@@ -212,7 +212,7 @@ public final class RotationOperations {
           data != null
               ? forget(owner, data, request.by())
               : owner.perform(known, keyId, request.force(), request.by(), rate);
-      limit = request.startsRun() ? RunText.rate(owner.data()) : "";
+      limit = request.startsRun() ? RunText.rate(owner.data().runs().state()) : "";
     } else {
       risk = rotator.perform(known, keyId, request.force(), request.by());
     }
@@ -245,7 +245,7 @@ public final class RotationOperations {
         request.action(),
         RotationDescriptor.Keyset.of(status),
         pause.risk(),
-        RunText.paused(pause, status));
+        RunText.paused(pause, status, owner.data().runs().state()));
   }
 
   private static Optional<String> forget(KeysetOwner rotator, String data, String by) {

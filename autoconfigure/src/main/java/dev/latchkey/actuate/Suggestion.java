@@ -9,6 +9,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +58,9 @@ record Suggestion(Request request, String title, String effect) {
   }
 
   /** The open tasks of a keyset. Nothing while it cannot be changed. */
-  static List<Suggestion> of(Keyset keyset, Instant now) {
+  static List<Suggestion> of(Keyset keyset, RunState state, Instant now) {
     Reencryption run = keyset.reencryption();
-    boolean isRunning = run != null && !run.complete() && !run.outdated() && run.problem() == null;
+    boolean isRunning = state.isUnderWay() && run != null && run.problem() == null; // not waiting
     if (keyset.policy() == null
         || keyset.problem() != null
         || isRunning

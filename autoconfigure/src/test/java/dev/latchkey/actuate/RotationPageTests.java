@@ -39,7 +39,7 @@ class RotationPageTests {
   private static final ProblemKind KIND = ProblemKind.warning("example");
 
   static final Instant NOW = Instant.parse("2026-11-24T22:58:32Z");
-  private static final PageText TEXT =
+  static final PageText TEXT =
       new PageText(NOW, new CurlCommands("https://shop.example/actuator/rotation"));
   private static final Freshness FRESH = new Freshness(NOW, "4s", "proven");
 

@@ -4,11 +4,16 @@ import static dev.latchkey.actuate.RotationPageTests.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import dev.latchkey.key.rotation.internal.data.RunState;
+import dev.latchkey.key.rotation.internal.data.RunState.Claim;
+import dev.latchkey.key.rotation.internal.data.RunState.Phase;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -108,9 +113,24 @@ class RunPageTests {
   }
 
   private static String page(Keyset keyset, int copies) {
+    Reencryption run = keyset.reencryption();
+    return run.instance().equals("paused")
+        ? page(keyset, copies, Phase.PAUSED, Claim.NONE)
+        : page(
+            keyset,
+            copies,
+            run.problem() == null ? Phase.OPEN : Phase.INTERRUPTED,
+            Claim.ELSEWHERE);
+  }
+
+  private static String page(Keyset keyset, int copies, Phase phase, Claim claim) {
     Map<String, Keyset> keysets = new TreeMap<>();
     IntStream.range(0, copies).forEach(it -> keysets.put("keyset-" + it, keyset));
-    return RotationPageTests.page(
-        new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()));
+    RunState run = new RunState(phase, claim, false, List.of(), null, null);
+    return RotationPage.of(
+        new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()),
+        List.of(),
+        name -> new KeysetNotes(List.of(), null, null, Set.of(), run),
+        RotationPageTests.TEXT);
   }
 }

@@ -7,11 +7,8 @@ import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.internal.problem.Remedy;
-import dev.latchkey.internal.problem.Request;
-import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
-import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,17 +40,14 @@ record PauseAll(
       logger.info("Performing pause on {} (requested by {})", name, all.by());
       try {
         Performed result = (Performed) Objects.requireNonNull(operations.perform(all.on(name)));
-        KeysetStatus.Reencryption run = result.keyset().reencryption();
-        if (run != null && RunPause.holds(run)) {
+        RunState run = operations.notes(name).run();
+        if (run.isPaused()) {
           paused.put(name, result);
           lines.add(String.valueOf(result.message()));
           if (result.risk() != null) {
             lines.add("Risk: " + result.risk());
           }
-          boolean decrypts = run.action().equals(KeyAction.DECRYPT.text());
-          lines.add(
-              "To resume: "
-                  + commands.request(name, decrypts ? Request.decrypt() : Request.reencrypt()));
+          lines.add("To resume: " + commands.request(name, run.resumption()));
         }
       } catch (LatchkeyException ex) {
         String reason = "%s. %s".formatted(ex.getMessage(), commands.advice(name, Remedy.of(ex)));

@@ -8,7 +8,6 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
-import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +44,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
         continue;
       }
       each.refreshKeys(); // its key may have been replaced during an earlier run
-      isPaused |= reencrypt(each) && RunPause.holds(each.data().runs().status());
+      isPaused |= reencrypt(each) && each.data().runs().state().isPaused();
     }
     if (keysets.stream().anyMatch(ReencryptAll::hasCompromisedKey)) {
       batch.next(

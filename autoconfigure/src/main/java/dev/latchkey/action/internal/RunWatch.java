@@ -9,7 +9,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
-import java.util.Locale;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.Objects;
 import org.springframework.util.StringUtils;
 
@@ -27,9 +27,9 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
 
   End await() throws InterruptedException {
     String shown = "";
-    boolean ignoresRate = keyset.data().runs().reasonToIgnoreRate().isPresent();
+    boolean ignoresRate = state().reasonToIgnoreRate() != null;
     int failures = 0;
-    String rate = RunText.rate(keyset.data());
+    String rate = RunText.rate(state());
     if (!rate.isEmpty()) {
       System.err.println(rate.strip());
     }
@@ -40,10 +40,7 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
             "The run has stopped, since keyset %s is frozen".formatted(keyset.name()),
             String.valueOf(status.problem()));
       }
-      String progress =
-          StatusText.of(
-              Objects.requireNonNull(status.reencryption()),
-              keyset.data().runs().rate().orElse(null));
+      String progress = RunText.line(Objects.requireNonNull(status.reencryption()), state());
       if (!progress.equals(shown)) {
         System.err.println(Printable.text(progress)); // whatever the application's log level is
         shown = progress;
@@ -59,13 +56,15 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
     }
     keyset.refreshKeys(); // a rotation in the last seconds outdates the run
     End end = end(Objects.requireNonNull(keyset.status().reencryption()));
-    return new End(end.code(), end.message() + (ignoresRate ? rate : RunText.rate(keyset.data())));
+    return new End(end.code(), end.message() + (ignoresRate ? rate : RunText.rate(state())));
+  }
+
+  private RunState state() {
+    return keyset.data().runs().state();
   }
 
   private End end(Reencryption last) {
-    String subject =
-        "The %s of keyset %s"
-            .formatted(StatusText.kindOf(last).toLowerCase(Locale.ROOT), keyset.name());
+    String subject = RunText.subject(last, keyset.name());
     if (!last.complete()) {
       return new End(
           ExitCode.FAILED,

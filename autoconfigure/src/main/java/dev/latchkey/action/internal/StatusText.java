@@ -17,13 +17,10 @@ import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyState;
-import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
-import dev.latchkey.key.rotation.internal.data.RunPause;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,7 +140,7 @@ final class StatusText {
   private void progress(String name, Keyset keyset) {
     Reencryption run = keyset.reencryption();
     if (run != null && !run.complete() && !run.outdated()) {
-      line(name + ": " + of(run, operations.notes(name).rate()));
+      line(name + ": " + RunText.line(run, operations.notes(name).run()));
     }
     if (keyset.next().blockedBy() != null
         && keyset.next().at() != null
@@ -175,7 +172,7 @@ final class StatusText {
                   TimeText.of(run.startedAt()),
                   run.key() == null ? "" : " with key " + run.key(),
                   run.by(),
-                  of(run, operations.notes(name).rate())));
+                  RunText.line(run, operations.notes(name).run())));
     }
   }
 
@@ -273,7 +270,7 @@ final class StatusText {
     for (List<ColumnStatus> columns : bySteps.values()) {
       ColumnStatus first = columns.get(0);
       String command = first.request() == null ? null : commands.request(name, first.request());
-      if (command == null || !(offered.contains(command) || notes.runProceeds())) {
+      if (command == null || !(offered.contains(command) || notes.run().proceeds())) {
         String advice = "          Do: " + commands.advice(name, first.nextStep());
         steps.add(
             new Step(
@@ -288,50 +285,6 @@ final class StatusText {
     if (!text.toString().endsWith("\n\n")) {
       line("");
     }
-  }
-
-  /** The progress of a run, in one line. */
-  static String of(Reencryption run, @Nullable Long rate) {
-    Reencryption.Rows rows =
-        Objects.requireNonNullElse(
-            run.rows(),
-            new Reencryption.Rows(
-                run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
-    String figures =
-        "%s rows read, %s changed, %s failed".formatted(rows.read(), rows.changed(), rows.failed());
-    if (run.complete() || run.outdated()) {
-      return "%s %s: %s%s".formatted(kindOf(run), stateOf(run), figures, RunText.limit(rate));
-    }
-    Long remaining = rows.remaining();
-    return "%s %s: %s%s%s%s%s"
-        .formatted(
-            kindOf(run),
-            stateOf(run),
-            figures,
-            remaining == null ? "" : ", %s remaining".formatted(remaining),
-            remaining == null || rows.perSecond() == 0
-                ? ""
-                : ", about %s left"
-                    .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))),
-            RunText.limit(rate),
-            run.problem() == null || RunPause.holds(run) ? "" : "; " + run.problem());
-  }
-
-  private static String stateOf(Reencryption run) {
-    if (run.complete()) {
-      return run.failed() > 0 ? "ended with failed rows" : "complete";
-    }
-    if (run.outdated()) {
-      return "outdated";
-    }
-    if (RunPause.holds(run)) {
-      return "paused";
-    }
-    return run.instance() == null ? "waiting for an instance" : "on " + run.instance();
-  }
-
-  static String kindOf(Reencryption run) {
-    return run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption";
   }
 
   private void line(String line) {

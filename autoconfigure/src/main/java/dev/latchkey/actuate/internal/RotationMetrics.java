@@ -1,5 +1,6 @@
 package dev.latchkey.actuate.internal;
 
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -147,20 +148,9 @@ public final class RotationMetrics implements MeterBinder {
         "latchkey.reencryption",
         "Rows of the last re-encryption that was requested",
         status ->
-            Optional.ofNullable(status.reencryption())
-                .map(RotationMetrics::inRows)
-                .map(rows)
-                .orElse(0L),
+            Optional.ofNullable(status.reencryption()).map(RunText::rows).map(rows).orElse(0L),
         "state",
         state);
-  }
-
-  /** A run of an earlier version has counted only values. */
-  private static Reencryption.Rows inRows(Reencryption run) {
-    return run.rows() != null
-        ? run.rows()
-        : new Reencryption.Rows(
-            run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond());
   }
 
   private static long sum(KeysetStatus status, ToLongFunction<KeyUsage> count) {

@@ -7,7 +7,8 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Failure;
-import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState.Claim;
+import dev.latchkey.key.rotation.internal.data.RunState.Phase;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +66,9 @@ record JobState(
 
   /** A heartbeat further in the future was written before the store's clock was set back. */
   static final Duration MAX_AHEAD = Duration.ofMinutes(10);
+
+  /** Holds the claim of a paused run. The name of an instance has a slash or a space. */
+  private static final String PAUSED = "paused";
 
   private static final Duration CENTURY = Duration.ofDays(36_500);
 
@@ -169,12 +173,33 @@ record JobState(
    */
   JobState paused(String actor, Instant now) {
     String note = "paused by %s at %s".formatted(actor, now.truncatedTo(ChronoUnit.SECONDS));
-    return claimedBy(RunPause.CLAIMANT, CENTURY).with(progress.interrupted(note));
+    return claimedBy(PAUSED, CENTURY).with(progress.interrupted(note));
   }
 
   @JsonIgnore
   boolean isPaused() {
-    return RunPause.CLAIMANT.equals(instance);
+    return PAUSED.equals(instance);
+  }
+
+  Phase phase() {
+    if (progress.complete()) {
+      return Phase.ENDED;
+    }
+    if (isPaused()) {
+      return Phase.PAUSED;
+    }
+    if (progress.problem() != null) {
+      return Phase.INTERRUPTED;
+    }
+    return LateWriters.isBetweenPasses(this) ? Phase.BETWEEN_PASSES : Phase.OPEN;
+  }
+
+  /** The claim as an instance sees it that does not work on the run. */
+  Claim claim(Duration age) {
+    if (progress.complete() || isPaused() || instance == null) {
+      return Claim.NONE;
+    }
+    return isClaimable(age) ? Claim.EXPIRED : Claim.ELSEWHERE;
   }
 
   /** Who has paused it and when, such as {@code paused by alice at TIME}. */

@@ -20,6 +20,7 @@ import dev.latchkey.key.rotation.internal.column.RowCheck;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.reencryption.JobStore.Stored;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
@@ -69,7 +70,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private final StepChecks checks;
   private final RunUrgency urgency;
   private final NextPass passes;
-  private final RunProblems problems;
+  private final RunReport report;
 
   private final KeysetStore keysets;
   private final JobStore documents;
@@ -116,7 +117,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.clock = clock;
     this.createdAt = clock.instant();
     this.passes = new NextPass(keys, this.data, triggers, checks, writers, heartbeat, clock);
-    this.problems = new RunProblems(this.data, triggers, urgency, writers, failures);
+    this.report = new RunReport(this.data, triggers, checks, passes, urgency, writers, failures);
   }
 
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
@@ -158,9 +159,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   @Override
   public boolean isUnderWay() {
-    Stored known = stored;
-    JobProgress progress = known == null ? null : known.state().progress();
-    return work != null || (progress != null && !progress.complete() && progress.problem() == null);
+    return state().isUnderWay();
   }
 
   @Override
@@ -352,24 +351,17 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   @Override
   public KeysetStatus.@Nullable Reencryption status() {
-    Stored known = stored;
-    ReencryptionWork running = work;
-    if (known == null) {
-      return null;
-    }
-    JobProgress progress = running == null ? null : running.progress();
-    // only the report of the end establishes that nothing is left out
-    JobState state =
-        progress == null || progress.complete() ? known.state() : known.state().with(progress);
-    JobState.Scope scope = state.scope();
-    return writers
-        .reasonToWait(state)
-        .map(reason -> state.with(state.progress().interrupted(reason)))
-        .orElse(state)
-        .status(
-            triggers.skipped(state),
-            (!state.decryptsData() && triggers.precedesRotation(state))
-                || (scope != null && data.encryptsAnyOf(scope.plain())));
+    return report.status(stored, work);
+  }
+
+  @Override
+  public RunState state() {
+    return report.state(stored, work);
+  }
+
+  @Override
+  public List<Problem> attention() {
+    return report.problems(stored, work, looked);
   }
 
   @Override
@@ -381,63 +373,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
-  public List<String> decrypted() {
-    Stored known = stored;
-    return known == null ? List.of() : known.state().decrypts();
-  }
-
-  @Override
   public boolean isAutomatic() {
     return triggers.isAutomatic();
-  }
-
-  @Override
-  public boolean proceeds() {
-    Stored known = stored;
-    JobState last = last();
-    if (last != null && !last.progress().complete()) {
-      return !last.decryptsData() && last.progress().problem() == null;
-    }
-    return !checks.forbidsRuns()
-        && passes.requester(last, known == null ? Duration.ZERO : known.age()).isPresent();
-  }
-
-  @Override
-  public boolean advances() {
-    Stored known = stored;
-    boolean isAbandoned =
-        known != null
-            && work == null
-            && known.state().isClaimable(known.age())
-            && !LateWriters.isBetweenPasses(known.state());
-    return !isAbandoned && proceeds();
-  }
-
-  /** The last run. A full disk that interrupts it can also keep the store from recording that. */
-  private @Nullable JobState last() {
-    Stored known = stored;
-    ReencryptionWork running = work;
-    if (known == null) {
-      return null;
-    }
-    return running != null && running.hasEnded() && running.progress().problem() != null
-        ? known.state().with(running.progress())
-        : known.state();
-  }
-
-  @Override
-  public List<Problem> attention() {
-    return problems.of(last(), looked, advances());
-  }
-
-  @Override
-  public Optional<Long> rate() {
-    return Optional.ofNullable(stored).map(Stored::state).map(urgency::rateOf);
-  }
-
-  @Override
-  public Optional<String> reasonToIgnoreRate() {
-    return Optional.ofNullable(last()).flatMap(urgency::reasonToIgnoreRate);
   }
 
   @Override

@@ -146,11 +146,11 @@ class PausedRunTests {
     operator.start("bob", 1_000_000L);
 
     end(worker);
-    assertThat(worker.rate()).contains(1_000_000L);
+    assertThat(worker.state().rate()).isEqualTo(1_000_000L);
     assertThat(shelf.read).hasSize(ROWS);
     operator.start("bob", null);
     end(operator);
-    assertThat(operator.rate()).contains(1_000_000L);
+    assertThat(operator.state().rate()).isEqualTo(1_000_000L);
     operator.start("bob", 0L);
     assertThat(stored().write()).doesNotContain("\"rate");
   }
@@ -167,8 +167,8 @@ class PausedRunTests {
 
     worker.start("alice", null);
 
-    assertThat(worker.reasonToIgnoreRate()).contains("searches fail or miss rows");
-    assertThat(worker.rate()).isEmpty();
+    assertThat(worker.state().reasonToIgnoreRate()).isEqualTo("searches fail or miss rows");
+    assertThat(worker.state().rate()).isNull();
     await().until(() -> !thread(worker).isAlive());
     assertThat(operator.pause("bob").risk()).contains("Searches keep failing");
     assertThat(stored().rate()).isOne();

@@ -2,11 +2,13 @@ package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.internal.RotatingKeyset;
@@ -88,12 +90,16 @@ class RunStateTests {
     String given = orEmpty(variants);
     ReencryptionJob seen = look(phase, claim, given);
 
+    RunState state = seen.state();
+
+    assertThat(state.phase()).hasToString(phase);
+    assertThat(state.claim()).hasToString(claim);
     assertThat(
-            (seen.isUnderWay() ? "U" : "")
-                + (seen.proceeds() ? "P" : "")
-                + (seen.advances() ? "A" : ""))
+            (state.isUnderWay() ? "U" : "")
+                + (state.proceeds() ? "P" : "")
+                + (state.advances() ? "A" : ""))
         .isEqualTo(orEmpty(answers));
-    assertThat(seen.decrypted()).isEqualTo(given.contains("decrypt") ? List.of(JARS) : List.of());
+    assertThat(state.decrypted()).isEqualTo(given.contains("decrypt") ? List.of(JARS) : List.of());
     assertThat(
             seen.attention().stream().map(it -> it.kind().name()).collect(Collectors.joining(" ")))
         .isEqualTo(orEmpty(problems));
@@ -109,9 +115,7 @@ class RunStateTests {
     String expected =
         line.replace("FIGURES", "100 rows read, 90 changed, 0 failed")
             .replace("HERE", InstanceName.get());
-    String actual =
-        org.springframework.test.util.ReflectionTestUtils.invokeMethod(
-            Class.forName("dev.latchkey.action.internal.StatusText"), "of", status, null);
+    String actual = RunText.line(status, state);
     if (claim.equals("HERE") || given.contains("early")) {
       assertThat(actual).startsWith(expected);
     } else {

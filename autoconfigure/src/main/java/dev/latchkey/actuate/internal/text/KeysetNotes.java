@@ -7,6 +7,7 @@ import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.key.rotation.internal.column.IndexKeys;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,22 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the keyset does not rotate automatically; or null
  * @param steps where the rotation of an index with a next column is; or null
  * @param imported the IDs of the keys that are known to be imported
- * @param runProceeds whether a re-encryption is under way, or starts without a request
- * @param rate the limit of the last run in rows per second; or null
+ * @param run what the last run is doing
  */
 public record KeysetNotes(
     List<ColumnStatus> columns,
     @Nullable String obstacle,
     @Nullable String steps,
     Set<Long> imported,
-    boolean runProceeds,
-    @Nullable Long rate) {
+    RunState run) {
 
   public static final KeysetNotes NONE = ofColumns(List.of());
 
   public static KeysetNotes ofColumns(List<ColumnStatus> columns) {
     return new KeysetNotes(
-        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), false, /* rate= */ null);
+        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), RunState.NONE);
   }
 
   public static KeysetNotes of(Rotator keyset, ColumnStatusSource source) {
@@ -48,8 +47,7 @@ public record KeysetNotes(
         owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
-        owner.data().runs().proceeds(),
-        owner.data().runs().rate().orElse(null));
+        owner.data().runs().state());
   }
 
   private static String steps(KeysetData data) {

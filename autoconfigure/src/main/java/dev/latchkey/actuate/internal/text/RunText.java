@@ -3,27 +3,27 @@ package dev.latchkey.actuate.internal.text;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.internal.data.RunPause;
-import org.jspecify.annotations.Nullable;
+import dev.latchkey.key.rotation.internal.data.RunState;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
 
-/** Says what a pause or a rate has done to the run of a keyset. */
+/** Words the state of a run, for the terminal and the page. */
 public final class RunText {
 
   private RunText() {}
 
   /** The sentences with which the response to {@code pause} begins. */
-  public static String paused(RunPause pause, KeysetStatus keyset) {
-    KeysetStatus.Reencryption run = keyset.reencryption();
+  public static String paused(RunPause pause, KeysetStatus keyset, RunState state) {
+    Reencryption run = keyset.reencryption();
     String name = keyset.id().name();
-    if (run == null || !(pause.isNew() || RunPause.holds(run))) {
+    if (run == null || !(pause.isNew() || state.isPaused())) {
       return "Keyset %s has no unfinished run, so there is nothing to pause.".formatted(name);
     }
-    String subject =
-        "The %s of keyset %s"
-            .formatted(
-                run.action().equals(KeyAction.DECRYPT.text()) ? "decryption" : "re-encryption",
-                name);
+    String subject = subject(run, name);
     if (!pause.isNew()) {
       return subject + " is already paused.";
     }
@@ -34,18 +34,70 @@ public final class RunText {
   }
 
   /** The sentences on the rate of a run, after a space; empty if no rate is stored. */
-  public static String rate(KeysetData data) {
-    Long rate = data.runs().rate().orElse(null);
-    return rate != null
-        ? " This run and later runs are limited to %s rows per second.".formatted(Text.number(rate))
-        : data.runs()
-            .reasonToIgnoreRate()
-            .map(" The rate of earlier runs does not apply to this run, because %s."::formatted)
-            .orElse("");
+  public static String rate(RunState state) {
+    Long rate = state.rate();
+    String reason = state.reasonToIgnoreRate();
+    if (rate != null) {
+      return " This run and later runs are limited to %s rows per second."
+          .formatted(Text.number(rate));
+    }
+    return reason == null
+        ? ""
+        : " The rate of earlier runs does not apply to this run, because %s.".formatted(reason);
   }
 
   /** The rate as a further item in a run's figures; empty if the run has no limit. */
-  public static String limit(@Nullable Long rate) {
-    return rate == null ? "" : ", limited to %s rows per second".formatted(rate);
+  public static String limit(RunState state) {
+    return state.rate() == null ? "" : ", limited to %s rows per second".formatted(state.rate());
+  }
+
+  /** {@code Re-encryption} or {@code Decryption}. */
+  public static String kind(Reencryption run) {
+    return run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption";
+  }
+
+  /** The beginning of a sentence about the run of a keyset. */
+  public static String subject(Reencryption run, String keyset) {
+    return "The %s of keyset %s".formatted(kind(run).toLowerCase(Locale.ROOT), keyset);
+  }
+
+  /** The figures of a run in rows. A run of an earlier version has counted only values. */
+  public static Rows rows(Reencryption run) {
+    return Objects.requireNonNullElse(
+        run.rows(),
+        new Rows(run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
+  }
+
+  /** The progress of a run, in one line. */
+  public static String line(Reencryption run, RunState state) {
+    Rows rows = rows(run);
+    String figures =
+        "%s %s: %s rows read, %s changed, %s failed"
+            .formatted(kind(run), stateOf(run, state), rows.read(), rows.changed(), rows.failed());
+    if (run.complete() || run.outdated()) {
+      return figures + limit(state);
+    }
+    Long remaining = rows.remaining();
+    return figures
+        + (remaining == null ? "" : ", %s remaining".formatted(remaining))
+        + (remaining == null || rows.perSecond() == 0
+            ? ""
+            : ", about %s left"
+                .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))))
+        + limit(state)
+        + (run.problem() == null || state.isPaused() ? "" : "; " + run.problem());
+  }
+
+  private static String stateOf(Reencryption run, RunState state) {
+    if (run.complete()) {
+      return run.failed() > 0 ? "ended with failed rows" : "complete";
+    }
+    if (run.outdated()) {
+      return "outdated";
+    }
+    if (state.isPaused()) {
+      return "paused";
+    }
+    return run.instance() == null ? "waiting for an instance" : "on " + run.instance();
   }
 }

@@ -82,7 +82,8 @@ record KeysetReport(
             data.mayBeUnique(),
             data.rotatesInSteps(),
             data.rotatesInSteps() && steps.attention().isPresent(),
-            data.runs().isAutomatic()));
+            data.runs().isAutomatic(),
+            data.runs().state().isPaused()));
   }
 
   /** A backup reads the store, so it does not help while the keyset is frozen. */

@@ -7,7 +7,6 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
-import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Instant;
 
 /**
@@ -17,10 +16,16 @@ import java.time.Instant;
  * @param inSteps whether the indexes have next columns
  * @param isHeldBack whether a step waits for an operator
  * @param runFollows whether a re-encryption follows without a request
+ * @param isPaused whether an operator has paused the run
  */
-record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boolean runFollows) {
+record Replacement(
+    boolean mayBeUnique,
+    boolean inSteps,
+    boolean isHeldBack,
+    boolean runFollows,
+    boolean isPaused) {
 
-  static final Replacement UNHINDERED = new Replacement(false, false, false, false);
+  static final Replacement UNHINDERED = new Replacement(false, false, false, false, false);
 
   /** The risk of changing the keys of an index without its checks. */
   static final String DUPLICATES =
@@ -33,7 +38,6 @@ record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boo
           Text.of(
               "Ask the operators of %s, its owner, when they replace it.", keyset.id().owner()));
     }
-    boolean isPaused = RunPause.holds(keyset.reencryption());
     if (isPaused && inSteps && !keyset.frozen()) {
       return Remedy.act(
               Text.of(

@@ -330,14 +330,14 @@ public final class RotationService implements RotationStatus, ProblemSource {
             .filter(this::exists)
             .map(KeysetOwner::data);
     if (UnguardedRows.areReportedBy(problem)) {
-      return data.filter(it -> it.runs().advances()).isPresent()
+      return data.filter(it -> it.runs().state().advances()).isPresent()
           ? UnguardedRows.duringRun(problem)
           : problem;
     }
     boolean waits =
         problem.remedy().text().isEmpty()
             && problem.remedy().requests().equals(List.of(Request.reencrypt()))
-            && data.filter(it -> it.runs().proceeds()).isPresent();
+            && data.filter(it -> it.runs().state().proceeds()).isPresent();
     if (!waits) {
       return problem;
     }

@@ -83,7 +83,7 @@ public final class CompromisedKeys {
     if (!data.isReencrypted() || needsOwnCode) {
       return ending(used, found.act("Re-encrypt %s with your own code first.", what));
     }
-    return data.runs().proceeds()
+    return data.runs().state().proceeds()
         ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", what)
         : found
             .act(

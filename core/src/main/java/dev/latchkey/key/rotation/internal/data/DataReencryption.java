@@ -38,16 +38,6 @@ public interface DataReencryption {
     return RunPause.NO_RUN;
   }
 
-  /** The limit of the last run in rows per second, if one applies. Does not access the store. */
-  default Optional<Long> rate() {
-    return Optional.empty();
-  }
-
-  /** Why the unfinished run ignores the rate of earlier runs. Does not access the store. */
-  default Optional<String> reasonToIgnoreRate() {
-    return Optional.empty();
-  }
-
   /**
    * Starts a run that decrypts the data which is written as plaintext.
    *
@@ -67,26 +57,14 @@ public interface DataReencryption {
     return Optional.empty();
   }
 
-  /** The names of the data that the last run decrypts. Does not access the store. */
-  default List<String> decrypted() {
-    return List.of();
-  }
-
   /** Whether a run follows each rotation without a request. */
   default boolean isAutomatic() {
     return false;
   }
 
-  /**
-   * Whether a re-encryption is under way, or starts without a request. Does not access the store.
-   */
-  default boolean proceeds() {
-    return false;
-  }
-
-  /** Whether a re-encryption {@link #proceeds}, and has not been left without a worker. */
-  default boolean advances() {
-    return proceeds();
+  /** What the last run is doing. Takes no lock, and does not access the store. */
+  default RunState state() {
+    return RunState.NONE;
   }
 
   /** Lists the problems of the re-encryption. Does not access the store. */

@@ -36,7 +36,7 @@ public record WayBack(DataReencryption runs, Collection<KeysetStatus.References>
   /** Empty unless all of the data is on the way back. */
   Optional<Remedy> nextStep(List<String> data) {
     KeysetStatus.Reencryption run = runs.status();
-    if (run == null || !runs.decrypted().containsAll(data)) {
+    if (run == null || !runs.state().decrypted().containsAll(data)) {
       return Optional.empty();
     }
     if (!run.complete() && !run.outdated()) {

@@ -227,6 +227,7 @@ final class TestData {
   static final class Job implements DataReencryption {
     final List<String> calls = new ArrayList<>();
     boolean automatic;
+    @Nullable RunState state;
     RowCheck check = RowCheck.NOT_BEGUN;
     RowCheck.@Nullable Due required;
     private KeysetStatus.@Nullable Reencryption status;
@@ -279,8 +280,11 @@ final class TestData {
     }
 
     @Override
-    public boolean proceeds() {
-      return automatic;
+    public RunState state() {
+      return state != null
+          ? state
+          : new RunState(
+              RunState.Phase.NONE, RunState.Claim.NONE, automatic, List.of(), null, null);
     }
 
     @Override

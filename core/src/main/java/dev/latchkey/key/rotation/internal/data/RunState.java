@@ -1,0 +1,85 @@
+package dev.latchkey.key.rotation.internal.data;
+
+import dev.latchkey.internal.problem.Request;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the last run of a keyset is doing, as far as this instance knows. It is never stored. Phase
+ * and claim are independent, because a retry has a worker while the run is still interrupted.
+ *
+ * @param isDue whether an instance begins a run or its next pass without a request
+ * @param decrypted the names of the data that the run decrypts; empty for a re-encryption
+ * @param rate the limit in rows per second; null if no limit applies
+ * @param reasonToIgnoreRate why the unfinished run ignores the rate of earlier runs; or null
+ */
+public record RunState(
+    Phase phase,
+    Claim claim,
+    boolean isDue,
+    List<String> decrypted,
+    @Nullable Long rate,
+    @Nullable String reasonToIgnoreRate) {
+
+  /** The state of a keyset that has had no run, and needs none. */
+  public static final RunState NONE =
+      new RunState(Phase.NONE, Claim.NONE, false, List.of(), null, null);
+
+  /** A run is in the first of these phases that applies. */
+  public enum Phase {
+    NONE,
+    /** It has read all rows. It may still be outdated, or have left out data. */
+    ENDED,
+    PAUSED,
+    INTERRUPTED,
+    /** It reads all rows again once every instance has followed the rotation. */
+    BETWEEN_PASSES,
+    OPEN
+  }
+
+  /** Which instance works on the run. */
+  public enum Claim {
+    HERE,
+    ELSEWHERE,
+    /** The worker has stopped reporting: it has ended, or cannot reach the store. */
+    EXPIRED,
+    NONE
+  }
+
+  public boolean isPaused() {
+    return phase == Phase.PAUSED;
+  }
+
+  public boolean hasWorker() {
+    return claim == Claim.HERE || claim == Claim.ELSEWHERE;
+  }
+
+  /** Whether the run has neither ended nor stopped, or this instance still has to report that. */
+  public boolean isUnderWay() {
+    return claim == Claim.HERE || phase == Phase.OPEN || phase == Phase.BETWEEN_PASSES;
+  }
+
+  /** Whether a re-encryption continues or begins without a request, if an instance is running. */
+  public boolean proceeds() {
+    return switch (phase) {
+      case NONE, ENDED -> isDue;
+      case PAUSED, INTERRUPTED -> false;
+      case BETWEEN_PASSES, OPEN -> decrypted.isEmpty();
+    };
+  }
+
+  /** Whether the run has lost its worker in the middle of a pass. */
+  public boolean isAbandoned() {
+    return phase == Phase.OPEN && !hasWorker();
+  }
+
+  /** Whether a re-encryption {@link #proceeds}, and is not abandoned. */
+  public boolean advances() {
+    return proceeds() && !isAbandoned();
+  }
+
+  /** The request that resumes the run. */
+  public Request resumption() {
+    return decrypted.isEmpty() ? Request.reencrypt() : Request.decrypt();
+  }
+}
