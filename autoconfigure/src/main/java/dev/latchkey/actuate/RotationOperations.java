@@ -27,6 +27,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.List;
@@ -217,6 +218,8 @@ public final class RotationOperations {
       risk = rotator.perform(known, keyId, request.force(), request.by());
     }
     KeysetStatus status = rotator.status();
+    RunState run =
+        rotator instanceof KeysetOwner owner ? owner.data().runs().state() : RunState.NONE;
     if (known == KeyAction.COMPROMISE) {
       risk = CompromiseRisks.of(status, risk);
     }
@@ -226,7 +229,8 @@ public final class RotationOperations {
         risk.orElse(null),
         known == KeyAction.DECRYPT && rotator instanceof KeysetOwner owner
             ? Outcome.decrypting(name, owner.data().plainForm())
-            : Outcome.of(known, keyId != null ? keyId.toString() : data, before, status) + limit);
+            : Outcome.of(known, keyId != null ? keyId.toString() : data, before, status, run)
+                + limit);
   }
 
   private static RotationDescriptor.Performed pause(Rotator keyset, ActionRequest request) {

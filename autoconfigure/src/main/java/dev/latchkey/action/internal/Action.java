@@ -36,7 +36,6 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.Databases;
-import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.property.internal.ActionLifecycle;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
@@ -366,7 +365,7 @@ final class Action {
           name,
           performed,
           now.metadata().active().compromised() ? ExitCode.ATTENTION : ExitCode.DONE,
-          Outcome.of(action, request.key(), now.metadata(), now));
+          Outcome.of(action, request.key(), now.metadata(), now, operations.notes(name).run()));
     }
     if (action.needsKey()
         && performed.keyset().keys().stream().anyMatch(it -> it.state() == KeyState.COMPROMISED)) {
@@ -378,7 +377,7 @@ final class Action {
                 .anyMatch(
                     it ->
                         it.definition().reencryptsAfterRotation()
-                            && !RunPause.holds(it.data().reencryptionStatus()));
+                            && !it.data().runs().state().isPaused());
     boolean isOpen =
         RotationOperations.isOpen(performed, request.key())
             || (action == KeyAction.COUNT && isPartlyCounted(performed.keyset()))
@@ -394,7 +393,7 @@ final class Action {
   static boolean keepsCompromisedKey(KeysetOwner keyset) {
     return keyset.data().metadata().active().compromised()
         && (keyset.data().rotatesInSteps()
-            ? RunPause.holds(keyset.data().reencryptionStatus())
+            ? keyset.data().runs().state().isPaused()
             : !Outcome.isReplacedAutomatically(keyset.status()));
   }
 

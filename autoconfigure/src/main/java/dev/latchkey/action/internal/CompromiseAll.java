@@ -72,7 +72,8 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
         new Batch.Result(
             keyset.name(),
             null,
-            Outcome.of(KeyAction.COMPROMISE, null, now.metadata(), now),
+            Outcome.of(
+                KeyAction.COMPROMISE, null, now.metadata(), now, keyset.data().runs().state()),
             "All keys of these keysets are marked as compromised, and "
                 + (now.metadata().active().compromised()
                     ? "the old key is still active"

@@ -7,6 +7,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -120,9 +121,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     }
     List<Long> accepted = batch.destroy(keyset, keys);
     KeysetStatus after = keyset.status();
+    RunState run = keyset.data().runs().state();
     for (long id : accepted) {
       String key = Long.toString(id);
-      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after), null);
+      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after, run), null);
       if (after.metadata().isErased(id)) {
         batch.done();
       } else {

@@ -22,6 +22,7 @@ import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.reencryption.JobStore.Stored;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +64,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private final Keyset keys;
   private final RunPlanner triggers;
   private final JobData data;
+  private final List<ColumnCounter> counters;
   private final OpenFailures failures;
 
   private final LateWriters writers;
@@ -83,8 +84,6 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private volatile boolean looked;
 
   private volatile Consumer<Set<String>> afterRun = names -> {};
-  private volatile Predicate<String> needsFilling = name -> false;
-  private volatile Predicate<String> lacksIndexes = name -> false;
   private volatile @Nullable ReencryptionWork work;
   private volatile @Nullable Thread worker;
   private boolean hasLeft;
@@ -92,6 +91,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private volatile @Nullable LatchkeyException failure;
 
   /**
+   * @param counters know which indexes lack rows
    * @param interval how often an instance looks for work
    */
   ReencryptionJob(
@@ -99,6 +99,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       Keyset keys,
       RunPlanner triggers,
       List<Reencryption<?>> data,
+      List<ColumnCounter> counters,
       KeysetStore keysets,
       Duration interval,
       Clock clock) {
@@ -106,10 +107,11 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.keys = keys;
     this.triggers = triggers;
     this.data = new JobData(data);
+    this.counters = counters;
     this.failures = new OpenFailures(data);
     this.writers = new LateWriters(keys, interval);
     this.checks = new StepChecks(keys, failures, () -> this.data.digest(keys.ownData()), interval);
-    this.urgency = new RunUrgency(keys, this.data, triggers, name -> lacksIndexes.test(name));
+    this.urgency = new RunUrgency(keys, this.data, triggers, counters);
     this.keysets = keysets;
     this.documents = new JobStore(keyset, keysets);
     this.interval = interval;
@@ -123,16 +125,6 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
   void onEnd(Consumer<Set<String>> listener) {
     afterRun = listener;
-  }
-
-  /** Sets what says, before a run changes rows, which of its columns are indexes to fill. */
-  void onStart(Predicate<String> question) {
-    needsFilling = question;
-  }
-
-  /** Sets what says, without a query, whether a unique index lacks rows of a column. */
-  void findUnguardedWith(Predicate<String> question) {
-    lacksIndexes = question;
   }
 
   synchronized void follow(Followers followers) {
@@ -307,7 +299,9 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   /** Asks the databases which indexes cannot be searched. */
   private List<String> probeIndexes() {
-    return data.names().stream().filter(needsFilling).toList();
+    return data.names().stream()
+        .filter(name -> counters.stream().anyMatch(it -> it.needsFilling(name)))
+        .toList();
   }
 
   /** After an interruption, the operator may have removed its cause. */

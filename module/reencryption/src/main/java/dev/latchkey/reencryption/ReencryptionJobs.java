@@ -182,9 +182,14 @@ final class ReencryptionJobs
             keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
     ReencryptionJob job =
         new ReencryptionJob(
-            keyset.id(), keys, triggers, data, store.get().keysets(), interval, Clock.systemUTC());
-    job.onStart(name -> counters.stream().anyMatch(each -> each.needsFilling(name)));
-    job.findUnguardedWith(name -> counters.stream().anyMatch(each -> each.isUnguarded(name)));
+            keyset.id(),
+            keys,
+            triggers,
+            data,
+            counters,
+            store.get().keysets(),
+            interval,
+            Clock.systemUTC());
     job.onEnd(this::runEnded);
     owner.data().reencryptWith(job);
     jobs.add(job);

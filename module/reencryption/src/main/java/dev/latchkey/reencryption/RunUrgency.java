@@ -5,24 +5,22 @@ import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.OlderRows;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Knows what depends on the end of a run: unique indexes, searches, and data of a compromised key.
  * It sends no query, and goes by the last counts and by the run's own figures.
- *
- * @param lacksIndexes whether a column has rows that its unique index does not contain
  */
 record RunUrgency(
     DataReencryption.Keyset keyset,
     JobData data,
     RunPlanner planner,
-    Predicate<String> lacksIndexes) {
+    List<ColumnCounter> counters) {
 
   /** The problems of the unique columns that are known to have rows of an older key. */
   List<Problem> unguarded(@Nullable JobState last) {
@@ -61,7 +59,8 @@ record RunUrgency(
   private boolean admitsDuplicates(JobState run) {
     return !unguarded(run).isEmpty()
         || isUncounted(run)
-        || data.names().stream().anyMatch(lacksIndexes);
+        || data.names().stream()
+            .anyMatch(name -> counters.stream().anyMatch(it -> it.isUnguarded(name)));
   }
 
   private boolean searchesFail(JobState run) {

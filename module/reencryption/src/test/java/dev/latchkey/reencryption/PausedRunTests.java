@@ -2,6 +2,9 @@ package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Request;
@@ -13,6 +16,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -35,6 +39,7 @@ class PausedRunTests {
   private final RotatingKeyset keyset = new RotatingKeyset("AES256_GCM");
   private final Shelf shelf = new Shelf();
   private final Store store = new Store();
+  private final List<ColumnCounter> counters = new ArrayList<>();
   private final List<ReencryptionJob> jobs = new ArrayList<>();
   private final ReencryptionJob worker = job(keyset.reencryptor());
   private final ReencryptionJob operator = job(keyset.reencryptor());
@@ -163,7 +168,9 @@ class PausedRunTests {
                 .limitedTo(1, keyset.primaryKeyId())
                 .with(JobProgress.NONE.completed()),
             0);
-    worker.onStart(name -> true);
+    ColumnCounter index = mock();
+    when(index.needsFilling(any())).thenReturn(true);
+    counters.add(index);
 
     worker.start("alice", null);
 
@@ -259,6 +266,7 @@ class PausedRunTests {
             keys,
             new RunPlanner(keys, false, false),
             List.of(Reencryption.of(values, shelf.ciphertexts())),
+            counters,
             store,
             Duration.ofMinutes(1),
             Clock.systemUTC());

@@ -354,6 +354,7 @@ class ReencryptionJobTests {
         keys,
         new RunPlanner(keys, false, false),
         List.of(Reencryption.of(values, shelf.ciphertexts()).withBatch(1)),
+        List.of(),
         store,
         Duration.ofMinutes(1),
         Clock.systemUTC());

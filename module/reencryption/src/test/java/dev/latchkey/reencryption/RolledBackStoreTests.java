@@ -72,6 +72,7 @@ class RolledBackStoreTests {
         orders.data(),
         new RunPlanner(orders.data(), automatic, false),
         List.of(Reencryption.of(keys.reencryptor("orders"), jars.ciphertexts()).withBatch(1)),
+        List.of(),
         store,
         Duration.ofMinutes(1),
         clock);

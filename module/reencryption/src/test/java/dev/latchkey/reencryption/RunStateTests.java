@@ -151,6 +151,7 @@ class RunStateTests {
                         ? new ReencryptionJobTests.Decrypting(keyset)
                         : keyset.reencryptor(),
                     shelf.ciphertexts())),
+            List.of(),
             store,
             Duration.ofMinutes(1),
             clock);

@@ -3,7 +3,7 @@ package dev.latchkey.actuate.internal.text;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one sentence what an action on a keyset has done. */
@@ -18,7 +18,11 @@ public final class Outcome {
    * @param before the keys before the action
    */
   public static String of(
-      KeyAction action, @Nullable String subject, KeysetMetadata before, KeysetStatus after) {
+      KeyAction action,
+      @Nullable String subject,
+      KeysetMetadata before,
+      KeysetStatus after,
+      RunState run) {
     String keyset = after.id().name();
     long active = after.metadata().active().id();
     String key = "Key %s of keyset %s".formatted(subject, keyset);
@@ -36,7 +40,7 @@ public final class Outcome {
               .formatted(
                   subject == null ? "All keys of keyset %s are".formatted(keyset) : key + " is",
                   active,
-                  after.metadata().active().compromised() ? untilReplaced(after) : "active");
+                  after.metadata().active().compromised() ? untilReplaced(after, run) : "active");
       case SCHEDULE_DESTROY -> key + " is scheduled for destruction, and no longer usable.";
       case CANCEL_DESTROY -> key + " is no longer scheduled for destruction.";
       case DESTROY ->
@@ -77,8 +81,8 @@ public final class Outcome {
             .formatted(keyset);
   }
 
-  private static String untilReplaced(KeysetStatus keyset) {
-    if (RunPause.holds(keyset.reencryption()) && keyset.template().family().outputsChange()) {
+  private static String untilReplaced(KeysetStatus keyset, RunState run) {
+    if (run.isPaused() && keyset.template().family().outputsChange()) {
       return "still active, while the re-encryption is paused: attention says how to replace it";
     }
     return isReplacedAutomatically(keyset)

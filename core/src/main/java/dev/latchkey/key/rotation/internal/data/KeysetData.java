@@ -374,10 +374,6 @@ public final class KeysetData implements DataReencryption.Keyset {
     return reencryption != DataReencryption.NONE;
   }
 
-  public KeysetStatus.@Nullable Reencryption reencryptionStatus() {
-    return reencryption.status();
-  }
-
   /** {@linkplain DataReencryption#start Starts} a run, or refuses if there is no data for it. */
   public void reencrypt(String by, @Nullable Long rate) {
     if (!isReencrypted()) {

@@ -1,6 +1,5 @@
 package dev.latchkey.key.rotation.internal.data;
 
-import dev.latchkey.key.rotation.KeysetStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +12,4 @@ import org.jspecify.annotations.Nullable;
 public record RunPause(boolean isNew, @Nullable String worker, @Nullable String risk) {
 
   public static final RunPause NO_RUN = new RunPause(false, null, null);
-
-  /** Holds the claim of a paused run. The name of an instance has a slash or a space. */
-  public static final String CLAIMANT = "paused";
-
-  /** Whether an operator has paused this run. */
-  public static boolean holds(KeysetStatus.@Nullable Reencryption run) {
-    return run != null && CLAIMANT.equals(run.instance());
-  }
 }
