@@ -193,6 +193,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   @Override
   public RunPause pause(String by) {
+    boolean isHere = work != null;
     Stored before = repeated(() -> storePause(by)).orElse(null);
     if (before == null) {
       return RunPause.NO_RUN;
@@ -205,7 +206,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     List<String> risks = urgency.risks(run);
     return new RunPause(
         !run.isPaused(),
-        run.isPaused() || run.isClaimable(before.age()) ? null : run.instance(),
+        run.isPaused() ? null : run.instance(),
+        !isHere && run.claim(before.age()) == RunState.Claim.EXPIRED,
         risks.isEmpty() ? null : String.join(" ", risks));
   }
 

@@ -8,6 +8,7 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
@@ -121,6 +122,24 @@ class RunStateTests {
     } else {
       assertThat(actual).isEqualTo(expected);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OPEN, HERE, HERE, false",
+    "OPEN, ELSEWHERE, other/1, false",
+    "OPEN, EXPIRED, other/1, true",
+    "INTERRUPTED, EXPIRED, other/1, true", // a retry stores its claim with the old problem
+    "OPEN, NONE, , false",
+    "BETWEEN_PASSES, NONE, , false",
+    "PAUSED, NONE, , false"
+  })
+  void namesEveryWorkerThatMayMissAPause(
+      String phase, String claim, @Nullable String worker, boolean isSilent) throws Exception {
+    RunPause pause = look(phase, claim, "").pause("carol");
+
+    assertThat(pause.worker()).isEqualTo("HERE".equals(worker) ? InstanceName.get() : worker);
+    assertThat(pause.isSilent()).isEqualTo(isSilent);
   }
 
   /** Stores a run, and returns an instance that has read it, or that works on it. */

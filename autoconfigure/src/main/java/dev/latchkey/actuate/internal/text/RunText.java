@@ -27,10 +27,15 @@ public final class RunText {
     if (!pause.isNew()) {
       return subject + " is already paused.";
     }
-    return pause.worker() == null
-        ? subject + " is paused. No instance was working on it."
-        : "%s is paused. Its writes end within ten seconds plus one batch, unless its worker %s cannot reach the store."
-            .formatted(subject, pause.worker());
+    if (pause.worker() == null) {
+      return subject + " is paused. No instance was working on it.";
+    }
+    String effect =
+        pause.isSilent()
+            ? "Its worker %s has stopped reporting. If that process still runs but cannot reach the store, it keeps writing."
+            : "Its writes end within ten seconds plus one batch, unless its worker %s cannot reach the store.";
+    return "%s is paused. %s Only stopping that process is certain to end the writes."
+        .formatted(subject, effect.formatted(pause.worker()));
   }
 
   /** The sentences on the rate of a run, after a space; empty if no rate is stored. */
