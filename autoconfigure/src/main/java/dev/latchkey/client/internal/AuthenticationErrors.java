@@ -91,7 +91,8 @@ public final class AuthenticationErrors {
         && OID.matcher(String.valueOf(failure.getMessage())).find();
   }
 
-  private static boolean lacksPrivilege(SQLException failure) {
+  /** Whether the database denies access to a database, a table or a column. */
+  public static boolean lacksPrivilege(SQLException failure) {
     return startsWith(failure.getSQLState(), INSUFFICIENT_PRIVILEGE)
         || ("42000".equals(failure.getSQLState())
             && MYSQL_ACCESS_DENIED.contains(failure.getErrorCode()));

@@ -3,6 +3,7 @@ package dev.latchkey.jdbc.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.client.internal.SqlError;
 import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Outage;
 import java.sql.SQLException;
@@ -25,32 +26,8 @@ import org.jspecify.annotations.Nullable;
 record DatabaseErrors(
     Dialect database, String table, String schema, @Nullable String neededFirstBy) {
 
-  /** SQL states, and the codes of databases that use a general state. */
-  private static final Set<String> MISSING =
-      Set.of("42P01", "3F000", "42S02", "42S03", "42S04", "90079", "942", "208");
-
-  private static final Set<String> NO_SCHEMA = Set.of("3F000", "90079", "1049");
-
-  private static final Set<String> DENIED = Set.of("42501", "90096", "1142", "1143", "1031", "229");
-
-  private static final Set<String> READ_ONLY = Set.of("25006", "90097", "1290", "1836", "3906");
-
-  /** The column is too small, or the server's limit for statements (MariaDB, MySQL) or rows. */
-  private static final Set<String> TOO_LARGE = Set.of("22001", "54000", "1153", "1406", "12899");
-
   /** Lost connections, deadlocks, and servers that stop or have no resources left. */
   private static final Set<String> TRANSIENT = Set.of("08", "40", "53", "57", "58", "HY", "55");
-
-  /**
-   * Failovers, throttling, and resource limits of Azure SQL and SQL Server, whose SQL states say
-   * nothing.
-   */
-  private static final Set<Integer> TRANSIENT_IN_SQL_SERVER =
-      Set.of(
-          615, 926, 1204, 1222, 4060, 4221, 10928, 10929, 40197, 40501, 40613, 49918, 49919, 49920);
-
-  /** A statement that was prepared in one session of PostgreSQL is used in another one. */
-  private static final Set<String> OTHER_SESSION = Set.of("26000", "42P05");
 
   /** The URL of a database, which may contain a password. */
   private static final Pattern URL = Pattern.compile("(jdbc:\\w+):\\S*");
@@ -60,7 +37,7 @@ record DatabaseErrors(
           + " latchkey.store.jdbc.datasource to a DataSource that is connected to the primary.";
 
   static boolean isMissing(SQLException ex) {
-    return is(MISSING, ex);
+    return SqlError.NO_TABLE.matches(ex);
   }
 
   static boolean isDuplicate(SQLException ex) {
@@ -85,11 +62,7 @@ record DatabaseErrors(
   private boolean isTransient(SQLException ex) {
     return ex instanceof SQLTimeoutException
         || TRANSIENT.stream().anyMatch(state(ex)::startsWith)
-        || (database == Dialect.SQL_SERVER && TRANSIENT_IN_SQL_SERVER.contains(ex.getErrorCode()));
-  }
-
-  private static boolean is(Set<String> codes, SQLException ex) {
-    return codes.contains(state(ex)) || codes.contains(String.valueOf(ex.getErrorCode()));
+        || (database == Dialect.SQL_SERVER && SqlError.TRANSIENT_IN_SQL_SERVER.matches(ex));
   }
 
   private static String state(SQLException ex) {
@@ -97,7 +70,7 @@ record DatabaseErrors(
   }
 
   LatchkeyException of(SQLException ex) {
-    if (is(NO_SCHEMA, ex) && table.contains(".")) {
+    if (SqlError.NO_SCHEMA.matches(ex) && table.contains(".")) {
       return new LatchkeyException(
           "The schema of table %s does not exist in %s".formatted(table, database),
           "Create it as an operator, or correct latchkey.store.jdbc.table:\n\n    CREATE SCHEMA %s;"
@@ -119,26 +92,26 @@ record DatabaseErrors(
               + " latchkey.store.jdbc.initialize-schema=always:\n\n"
               + schema.indent(4));
     }
-    if (is(DENIED, ex)) {
+    if (SqlError.DENIED.matches(ex)) {
       return new LatchkeyException(
           "%s denies access to table %s, which may not even exist".formatted(database, table),
           "Create it if it is missing, and grant the application's user access:\n\n"
               + schema.indent(4)
               + JdbcPolicies.grant("SELECT, INSERT, UPDATE", table).indent(4));
     }
-    if (is(READ_ONLY, ex)) {
+    if (SqlError.READ_ONLY.matches(ex)) {
       return new StoreUnavailableException(
           "%s accepts no writes to table %s: it is a replica, or read-only"
               .formatted(database, table),
           USE_PRIMARY);
     }
-    if (database == Dialect.POSTGRESQL && is(OTHER_SESSION, ex)) {
+    if (database == Dialect.POSTGRESQL && SqlError.OTHER_SESSION.matches(ex)) {
       return new StoreUnavailableException(
           "PostgreSQL is behind a pooler that does not keep prepared statements (SQL state %s)"
               .formatted(state(ex)),
           "Add prepareThreshold=0 to the JDBC URL, or set max_prepared_statements in PgBouncer 1.21 or later.");
     }
-    if (is(TOO_LARGE, ex)) {
+    if (SqlError.TOO_LARGE.matches(ex)) {
       return tooLarge();
     }
     if (ex instanceof SQLTransientConnectionException

@@ -8,6 +8,7 @@ import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -174,8 +175,9 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
   LatchkeyException failed(String verb, SQLException failure) {
     SQLException row = failure.getNextException(); // the message of a batch shows values
     return new LatchkeyException(
-        "The %s cannot be %s: %s (SQL state %s)"
-            .formatted(what(), verb, failure.getClass().getSimpleName(), failure.getSQLState()),
+        "The %s cannot be %s: %s (%s)"
+            .formatted(
+                what(), verb, failure.getClass().getSimpleName(), RowErrors.codesOf(failure)),
         "Remove the cause that the SQL state names. A re-encryption keeps the batches that it has"
             + " written, and can resume from its last reported position.",
         row == null ? failure : row);

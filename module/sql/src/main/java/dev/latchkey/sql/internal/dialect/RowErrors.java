@@ -36,6 +36,12 @@ public final class RowErrors {
     }
   }
 
+  /** The SQL state and the vendor's code, such as {@code SQL state HY000, error 1114}. */
+  public static String codesOf(SQLException error) {
+    int code = error.getErrorCode();
+    return "SQL state " + error.getSQLState() + (code == 0 ? "" : ", error " + code);
+  }
+
   /** Whether the database has canceled a statement because of its duration. */
   public static boolean isTimeout(RuntimeException failure) {
     return failure.getCause() instanceof SQLException error && isTimeout(error);
@@ -52,7 +58,7 @@ public final class RowErrors {
     for (SQLException each = error; each != null; each = next(each)) {
       String state = String.valueOf(each.getSQLState());
       String standard = syntax.standardState(state, each.getErrorCode());
-      if (List.of("40001", "40P01", "55P03").contains(standard)) {
+      if (isConflict(standard)) {
         return new Conflict(state);
       }
       String reason = reason(standard);
@@ -63,13 +69,19 @@ public final class RowErrors {
     return error;
   }
 
+  /** Whether a state of the standard says that another transaction has prevented this one. */
+  public static boolean isConflict(String state) {
+    return List.of("40001", "40P01", "55P03").contains(state);
+  }
+
   private static @Nullable SQLException next(SQLException error) {
     return error.getNextException() == null && error.getCause() instanceof SQLException cause
         ? cause
         : error.getNextException();
   }
 
-  private static @Nullable String reason(String state) {
+  /** Why the database refuses a row with a state of the standard; null for any other state. */
+  public static @Nullable String reason(String state) {
     if (state.equals("22001") || state.equals("54000")) {
       return "value too long for the column or its index";
     }
