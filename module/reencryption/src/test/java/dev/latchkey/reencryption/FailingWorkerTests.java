@@ -1,7 +1,18 @@
 package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.io.IOException;
 import java.util.Iterator;
@@ -11,8 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 
 /** The application's code can throw anything: Kotlin declares no checked exceptions. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -66,6 +80,40 @@ class FailingWorkerTests {
     assertThat(work.progress().problem()).endsWith("CancellationException");
   }
 
+  @Test
+  void reportsACheckedExceptionOfARunAndOfACount(CapturedOutput output) {
+    new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                KeysetAutoConfiguration.class,
+                RotatingKeyAutoConfiguration.class,
+                ReencryptionAutoConfiguration.class))
+        .withPropertyValues(
+            "latchkey.store.type=memory", "latchkey.keysets.orders.template=AES256_GCM")
+        .withUserConfiguration(Files.class)
+        .run(
+            context -> {
+              KeysetOwner orders =
+                  context.getBean(RotationService.class).owned("orders").orElseThrow();
+              long old = orders.status().metadata().active().id();
+              orders.perform(KeyAction.ROTATE, null, false, "alice");
+
+              orders.perform(KeyAction.COUNT, null, false, "alice");
+              assertThatExceptionOfType(RotationRefusedException.class)
+                  .isThrownBy(() -> orders.perform(KeyAction.SCHEDULE_DESTROY, old, false, "alice"))
+                  .withMessageContainingAll("cannot be counted", "java.io.IOException");
+              orders.perform(KeyAction.REENCRYPT, null, false, "alice");
+
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(orders.problems())
+                              .map(Problem::text)
+                              .anyMatch(it -> it.contains("is interrupted: java.io.IOException")));
+            });
+    assertThat(output).doesNotContain("canary");
+  }
+
   private ReencryptionWork work(Ciphertexts<Integer> earlier) throws Exception {
     for (Shelf each : List.of(first, second)) {
       each.contents.put(1, keyset.aead().encrypt(new byte[1], new byte[0]));
@@ -98,6 +146,14 @@ class FailingWorkerTests {
     @Override
     public int replace(List<Replacement<Integer>> replacements) {
       throw raise(failure);
+    }
+  }
+
+  static class Files {
+
+    @Bean
+    Reencryption<Integer> files(@RotatingKey("orders") Reencryptor orders) {
+      return Reencryption.of(orders, new Failing(new IOException("canary")));
     }
   }
 

@@ -57,7 +57,7 @@ final class References {
   private final List<ReferenceSource> sources = new CopyOnWriteArrayList<>();
   private final Map<Long, Found> found = new ConcurrentHashMap<>();
   private final Map<Long, KeysetStatus.References> counts = new ConcurrentHashMap<>();
-  private final Map<String, RuntimeException> uncounted = new ConcurrentHashMap<>();
+  private final Map<String, Exception> uncounted = new ConcurrentHashMap<>();
   private volatile Map<String, ReferenceSource> listed = Map.of();
   private volatile Instant movedAt = Instant.MIN;
   private volatile SharedCount.Factory counter =
@@ -190,7 +190,7 @@ final class References {
       return count == 0
           ? Optional.empty()
           : Optional.of(found(count + " " + what, key, source, /* row= */ null));
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       Block block =
           failure(
               "%s cannot be counted, so that some may still be encrypted with key %s"
@@ -292,7 +292,7 @@ final class References {
             source.name(),
             totals != null ? totals.of(key) : shared.count(source.counter(), key),
             Long::sum);
-      } catch (RuntimeException ex) {
+      } catch (Exception ex) {
         logger.debug("Keyset {}: {}", keyset.name(), failure(source.name(), ex).reason());
         uncounted.put(source.name(), ex);
         isComplete = false;
@@ -308,7 +308,7 @@ final class References {
   }
 
   /** Only our own messages are known to contain no value. */
-  static Block failure(String what, RuntimeException ex) {
+  static Block failure(String what, Exception ex) {
     return ex instanceof LatchkeyException known
         ? new Block("%s: %s".formatted(what, known.getMessage()), Remedy.of(known))
         : new Block(

@@ -128,7 +128,7 @@ final class Uniqueness {
             unpaired.remove(each.getKey());
           }
         }
-      } catch (RuntimeException ex) {
+      } catch (Exception ex) {
         unknown = References.failure(unknown(each.getKey()), ex);
       }
     }
