@@ -197,7 +197,11 @@ final class ActionLaunch {
             .noneMatch(it -> it.reportException(failure))) {
       LoggerFactory.getLogger(ActionLaunch.class).error("The action failed", failure);
     }
-    throw process.exit(advised.orElseGet(() -> FailureCause.of(failure)).withHeading(profiles));
+    Report cause = FailureCause.of(failure); // its advice gives a drill production's addresses
+    throw process.exit(
+        advised
+            .orElse(drill == null ? cause : DrillLaunch.withoutAdvice(cause))
+            .withHeading(profiles));
   }
 
   /** A wrong profile is the usual reason why only an action fails. */

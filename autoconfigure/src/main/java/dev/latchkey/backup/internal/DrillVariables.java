@@ -1,6 +1,7 @@
 package dev.latchkey.backup.internal;
 
 import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.text.Placeholders;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.springframework.core.env.StandardEnvironment;
 /**
  * Handles the addresses that a drill gets from variables, which may be those of an instance. System
  * properties count as variables, because {@code JAVA_TOOL_OPTIONS} sets them. {@link
- * DrillDatabases} handles the addresses in the application's configuration.
+ * DrillDatabases} handles the addresses that remain in the application's configuration.
  */
 final class DrillVariables {
 
@@ -63,7 +64,7 @@ final class DrillVariables {
   /** Only its name reveals an address that is a secret, or that is given in parts. */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?i).*(datasource|jdbc|r2dbc|flyway|liquibase|mongodb).*(ur[li]|host|portnumber|(server|database|jndi)name)");
+          "(?i).*(datasource|jdbc|r2dbc|flyway|liquibase|mongodb).*(ur[li]|host|portnumber|catalog|(server|database|db|jndi)name)");
 
   private final RawProperties raw;
   private final List<ConfigurationPropertySource> sources;
@@ -108,7 +109,7 @@ final class DrillVariables {
           settings(name).filter(DrillVariables::isOption).findFirst().orElse(ofPool);
       settings(name)
           .limit(1)
-          .filter(it -> differs(it, option))
+          .filter(it -> variablesOf(it).findAny().isPresent() && differs(it, option))
           .forEach(
               it -> {
                 replacements.put(name.toString(), value(option));
@@ -149,7 +150,9 @@ final class DrillVariables {
           .forEach(it -> withoutEffect.add(describe(it)));
       settings(name)
           .limit(1)
-          .filter(it -> isVariable(it) && isAddress(it))
+          .filter(this::isAddress)
+          // a variable that is a whole address has a note of its own
+          .filter(it -> isVariable(it) || !variablesOf(it).allMatch(this::isAddress))
           .forEach(it -> variables.add(describe(it)));
     }
     variables.removeAll(withoutEffect);
@@ -162,8 +165,7 @@ final class DrillVariables {
   private Set<ConfigurationPropertyName> names() {
     Set<ConfigurationPropertyName> names = new HashSet<>(POOL_AND_MIGRATIONS);
     for (ConfigurationPropertySource source : sources) {
-      if (source instanceof IterableConfigurationPropertySource all
-          && DrillDatabases.isOfOperator(source)) {
+      if (source instanceof IterableConfigurationPropertySource all) {
         all.forEach(names::add);
       }
     }
@@ -183,6 +185,16 @@ final class DrillVariables {
     return sources.stream().map(it -> it.getConfigurationProperty(name)).filter(Objects::nonNull);
   }
 
+  /** The setting if it is a variable, and otherwise the variables that its placeholders name. */
+  private Stream<ConfigurationProperty> variablesOf(ConfigurationProperty setting) {
+    return isVariable(setting)
+        ? Stream.of(setting)
+        : Placeholders.in(setting.getValue().toString()).stream()
+            .map(it -> ConfigurationPropertyName.adapt(it.name().replace('_', '.'), '.'))
+            .flatMap(name -> settings(name).limit(1))
+            .filter(DrillVariables::isVariable);
+  }
+
   private String value(ConfigurationProperty setting) {
     return raw.resolve(setting.getValue().toString());
   }
@@ -196,13 +208,18 @@ final class DrillVariables {
     return DrillDatabases.isOfOperator(setting.getSource()) && !isOption(setting);
   }
 
-  private static String describe(ConfigurationProperty setting) {
+  private String describe(ConfigurationProperty setting) {
     String name = nameOf(setting);
     return switch (DrillDatabases.nameOf(setting.getSource())) {
       case StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME -> "variable " + name;
       case StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME -> "system property " + name;
       case DrillDatabases.JSON -> "property %s in SPRING_APPLICATION_JSON".formatted(name);
-      default -> "property " + name;
+      default ->
+          variablesOf(setting)
+              .map(DrillVariables::nameOf)
+              .reduce((first, second) -> first + ", " + second)
+              .map(from -> "property %s (from %s)".formatted(name, from))
+              .orElse("property " + name);
     };
   }
 

@@ -115,6 +115,7 @@ class DrillVariablesTests {
   @CsvSource({
     "SPRING_DATASOURCE_HIKARI_DATASOURCEPROPERTIES_SERVERNAME, prod, 1",
     "SPRING_DATASOURCE_XA_PROPERTIES_DATABASE_NAME, shop, 1",
+    "SPRING_DATASOURCE_HIKARI_CATALOG, shop, 1",
     "SPRING_DATASOURCE_JNDINAME, java:comp/env/shop, 1",
     "APP_REPORTS_JDBCURL, ${vault@secret/shop#reports-url}, 1",
     "SPRING_DATASOURCE_USERNAME, shop, 0",
@@ -137,11 +138,48 @@ class DrillVariablesTests {
     assertThat(bound("spring.liquibase.url")).isEqualTo(COPY);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:postgresql://${DB_HOST}/shop, true",
+    "jdbc:postgresql://${db.host:localhost}/shop, true",
+    "jdbc:postgresql://prod/reports, false",
+    "${vault@secret/shop#url}, false"
+  })
+  void replacesAConfiguredAddressOnlyIfItHasAVariable(String configured, boolean isReplaced) {
+    assertThat(override(Map.of("DB_HOST", "prod"), Map.of("spring.flyway.url", configured), OPTION))
+        .hasSize(isReplaced ? 1 : 0)
+        .allMatch(it -> it.contains("instead of the property spring.flyway.url (from DB_HOST)"));
+    assertThat(bound("spring.flyway.url").equals(COPY)).isEqualTo(isReplaced);
+    assertThat(DrillDatabases.configuredIn(environment))
+        .isEqualTo(isReplaced ? List.of() : List.of("spring.flyway.url"));
+  }
+
+  @Test
+  void namesEachVariableThatCompletesAConfiguredAddressOnce() {
+    Map<String, Object> configuration =
+        Map.of(
+            "spring.mongodb.uri", "mongodb://${EVENTS_HOST}/shop",
+            "app.reports.jdbc-url", "${REPORTS}",
+            "spring.flyway.url", "${spring.datasource.url}",
+            "app.payments.url", "https://${EVENTS_HOST}");
+
+    assertThat(
+            override(Map.of("EVENTS_HOST", "prod", "REPORTS", PRODUCTION), configuration, OPTION))
+        .map(it -> it.replaceFirst("The (.*) must name a copy.*", "$1"))
+        .containsExactly("property spring.mongodb.uri (from EVENTS_HOST)", "variable REPORTS");
+  }
+
   private List<String> override(Map<String, Object> variables, String... options) {
+    return override(variables, Map.of(), options);
+  }
+
+  private List<String> override(
+      Map<String, Object> variables, Map<String, Object> configuration, String... options) {
     environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(options));
     environment
         .getPropertySources()
         .addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+    environment.getPropertySources().addLast(new MapPropertySource("file", configuration));
     new SystemEnvironmentPropertySourceEnvironmentPostProcessor()
         .postProcessEnvironment(environment, new SpringApplication());
     ConfigurationPropertySources.attach(environment);

@@ -72,6 +72,9 @@ class DrillVariablesIntegrationTests {
         .contains(variables.keySet().stream().map("instead of the variable "::concat).toList())
         .doesNotContain("must name a copy");
     assertThat(List.of(shop.url, copy)).filteredOn(this::isMigrated).containsExactly(copy);
+    assertThat(drill(variables, "--spring.datasource.url=" + copy + "_absent").exitingWith(1))
+        .contains("does not exist on its server", "keep your other backup files")
+        .doesNotContain("of the deployed application");
   }
 
   @Test
