@@ -43,13 +43,17 @@ record ProblemDigest(
   List<String> lines(List<Problem> problems) {
     List<String> lines = new ArrayList<>();
     List<Problem> entries = new ArrayList<>();
-    for (List<Problem> group : Groups.of(problems, ProblemDigest::topic)) {
+    List<Problem> backups = problems.stream().filter(it -> it.kind().asksForBackup()).toList();
+    for (List<Problem> group :
+        Groups.of(
+            problems,
+            it -> backups.size() > Groups.FEW && backups.contains(it) ? backups : topic(it))) {
       if (OperatorBlock.takes(group.get(0))) {
         entries.addAll(folded(group.stream().map(ProblemDigest::withoutCommands).toList()));
         lines.addAll(ProblemText.lines(entries, now));
         entries.clear();
         lines.addAll(OperatorBlock.lines(group, vault));
-      } else if (isRepeated(group.get(0))) {
+      } else if (isRepeated(group.get(0)) || group.size() > 1) {
         for (Problem each : folded(withBatchCommands(group))) {
           entries.add(
               entries.stream().anyMatch(it -> hasCommandsOf(it, each))
@@ -87,8 +91,14 @@ record ProblemDigest(
         Groups.of(problems, it -> List.of(it.remedy().commands(), it.remedy().risks()))) {
       List<Problem> own =
           Groups.of(sharing, this::shape).stream().map(ProblemDigest::firstForAll).toList();
-      own.subList(0, own.size() - 1).forEach(it -> entries.add(withoutCommands(it)));
-      entries.add(own.get(own.size() - 1));
+      Problem last = own.get(own.size() - 1);
+      for (Problem each : own.subList(0, own.size() - 1)) {
+        entries.add(
+            each.remedy().equals(last.remedy())
+                ? each.with(Remedy.act(Text.NONE))
+                : withoutCommands(each));
+      }
+      entries.add(last);
     }
     return entries;
   }

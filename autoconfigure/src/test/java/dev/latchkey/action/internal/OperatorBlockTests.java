@@ -50,6 +50,27 @@ class OperatorBlockTests {
         .hasSize(2);
   }
 
+  @Test
+  void asksOnceForTheBackupOfManyKeysets() {
+    assertThat(
+            lines(
+                backup(ProblemKind.NOT_BACKED_UP, "a", "lacks key 1"),
+                backup(ProblemKind.NOT_BACKED_UP, "b", "lacks key 2"),
+                backup(ProblemKind.BACKUP_OUTDATED, "c", "precedes a compromise")))
+        .containsExactly(
+            "CRITICAL  a: the backup lacks key 1; likewise for b (key-not-backed-up)",
+            "WARNING   c: the backup precedes a compromise (backup-outdated)",
+            "          Do: Run this command.",
+            "          Run: backup");
+  }
+
+  private static Problem backup(ProblemKind kind, String keyset, String finding) {
+    return kind.of("the backup %s", finding)
+        .act("Run this command.")
+        .run(List.of("backup"))
+        .about(Subject.keyset(keyset));
+  }
+
   private static Problem waiting(String keyset, String finding, String... commands) {
     return ProblemKind.info("destruction-waiting")
         .of("%s", finding)

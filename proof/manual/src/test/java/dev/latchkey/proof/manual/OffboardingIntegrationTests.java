@@ -234,7 +234,10 @@ class OffboardingIntegrationTests {
         .hasMessageContaining("invalid");
   }
 
-  /** Gives each keyset six keys, and returns a record with its MAC for each retired key. */
+  /**
+   * Gives each keyset six keys and a backup, and returns a record with its MAC for each retired
+   * key.
+   */
   private Map<String, byte[]> rotateFourTimes() throws Exception {
     Map<String, byte[]> tags = new HashMap<>();
     for (int round = 0; round < 4; round++) {
@@ -247,6 +250,7 @@ class OffboardingIntegrationTests {
       }
     }
     shop.jar(commands(7, 3).get(2).replace("all-keysets=true", "keyset=customers-index"), 0);
+    shop.jar(commands(7, 3).get(1).replace("/backups", shop.home.toString()), 0);
     stolenKeys = storedKeys(keysets);
     return tags;
   }
