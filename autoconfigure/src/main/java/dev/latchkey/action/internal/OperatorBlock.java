@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,16 @@ final class OperatorBlock {
   /** A version, or a list of versions in ascending order. */
   private static final Pattern VERSIONS = Pattern.compile("(?<=versions?=)(?:[\\d,]*,)?(\\d+)");
 
+  /** Requirements that only restate the commands. A requirement with advice does not match. */
+  private static final Pattern REQUIREMENTS =
+      Pattern.compile("(?<= is waiting): ([^,;:]+ must [\\w ]+(; |$))+$");
+
   private OperatorBlock() {}
+
+  static Problem withoutRequirements(Problem problem) {
+    Matcher found = REQUIREMENTS.matcher(problem.finding().toString());
+    return found.find() ? problem.withFinding(Text.valueOf(found.replaceFirst(""))) : problem;
+  }
 
   /** The commands for other servers may ask for a PIN, or create a key each time they run. */
   static boolean takes(Problem problem) {

@@ -49,7 +49,12 @@ record ProblemDigest(
             problems,
             it -> backups.size() > Groups.FEW && backups.contains(it) ? backups : topic(it))) {
       if (OperatorBlock.takes(group.get(0))) {
-        entries.addAll(folded(group.stream().map(ProblemDigest::withoutCommands).toList()));
+        entries.addAll(
+            folded(
+                group.stream()
+                    .map(it -> group.size() > 1 ? OperatorBlock.withoutRequirements(it) : it)
+                    .map(ProblemDigest::withoutCommands)
+                    .toList()));
         lines.addAll(ProblemText.lines(entries, now));
         entries.clear();
         lines.addAll(OperatorBlock.lines(group, vault));

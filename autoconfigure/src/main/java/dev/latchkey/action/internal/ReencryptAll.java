@@ -1,6 +1,5 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Printable;
@@ -65,15 +64,13 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     AttendedRun run = data.attendedRun().orElse(null);
     String alone = batch.command(KeyAction.REENCRYPT.text(), name, null);
     if (run == null && UncountedData.onlySigns(keyset)) {
-      boolean isAffected =
-          data.metadata().keys().stream().anyMatch(it -> it.compromised() && !it.erased());
       batch.say(
           new Batch.Result(
               name,
               null,
               "A run does not replace the MACs, signatures or tokens of keyset %s.".formatted(name),
               "A run does not replace the MACs, signatures or tokens of these keysets",
-              isAffected ? CompromiseRisks.rejected(keyset.status()).orElse(null) : null));
+              null));
     } else if (data.metadata().active().compromised() && !data.rotatesInSteps()) {
       batch.skipUnreplaced(keyset);
     } else if (run == null) {

@@ -263,7 +263,10 @@ class AllKeysetsActionTests {
         .containsOnlyOnce("trusted source")
         .containsOnlyOnce("If an older document is restored")
         .contains("audit.minimum-generation=", "tokens.minimum-generation=");
-    assertThat(act(4, "action=reencrypt", ALL).out()).contains(risk).doesNotContain("needs no");
+    assertThat(act(4, "action=reencrypt", ALL).out())
+        .contains(
+            "does not replace the MACs, signatures or tokens of these keysets: audit, receipts")
+        .doesNotContain("needs no", risk);
     assertThat(act(0, "action=compromise", "keyset=audit").out()).contains("Stored MACs");
   }
 

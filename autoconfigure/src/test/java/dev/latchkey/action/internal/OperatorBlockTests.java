@@ -45,6 +45,20 @@ class OperatorBlockTests {
   }
 
   @Test
+  void omitsTheRequirementsThatTheBlockShowsButKeepsTheirAdvice() {
+    String advice = "key 3 is waiting: t/c must be trimmed to version 2, or use force";
+
+    assertThat(
+            lines(
+                waiting("a", "key 1 is waiting: t/a must be trimmed to version 2", "vault a"),
+                waiting("b", "key 2 is waiting: kv/b must be destroyed; t/b must be 3", "vault b"),
+                waiting("c", advice, "vault c")))
+        .startsWith(
+            "INFO      a: key 1 is waiting; likewise for b (destruction-waiting)",
+            "INFO      c: %s (destruction-waiting)".formatted(advice));
+  }
+
+  @Test
   void joinsNoFindingsWhoseFiguresDiffer() {
     assertThat(lines(waiting("a", "3 rows need key 1"), waiting("b", "40 rows need key 2")))
         .hasSize(2);

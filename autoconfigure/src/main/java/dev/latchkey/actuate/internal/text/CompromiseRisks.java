@@ -21,7 +21,7 @@ public final class CompromiseRisks {
   }
 
   /** What stops working with the compromised keys of a keyset, and that no run can move. */
-  public static Optional<String> rejected(KeysetStatus keyset) {
+  private static Optional<String> rejected(KeysetStatus keyset) {
     if (!keyset.policy().rejectCompromised()) {
       return Optional.empty();
     }
