@@ -135,7 +135,7 @@ public final class Inquiries {
     return ask(question, references::to);
   }
 
-  /** The rows of a retired key are no problem, so their checks become rarer. */
+  /** A retired key still decrypts its rows, so its checks can become rarer. */
   private Verdict check(Question question) {
     return ask(question, key -> references.check(key, states.apply(key) == KeyState.RETIRED));
   }

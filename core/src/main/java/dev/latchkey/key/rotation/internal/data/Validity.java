@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when the query ended
  * @param failures how many queries in a row have failed; 0 if this one was answered
- * @param repeats how often in a row the answer was only confirmed
+ * @param repeats how often in a row the result was only confirmed
  */
 record Validity(Instant at, int failures, int repeats) {
 
@@ -35,7 +35,7 @@ record Validity(Instant at, int failures, int repeats) {
     return failures > 0;
   }
 
-  /** The validity of this result if it follows another one. The same answer holds twice as long. */
+  /** The validity of this result if it follows another one. The same result holds twice as long. */
   Validity after(Validity previous) {
     return isFailure() || previous.isFailure() ? this : new Validity(at, 0, previous.repeats + 1);
   }

@@ -91,7 +91,7 @@ public final class PrefixCounter<I> {
     return all;
   }
 
-  /** Selects values that have a prefix; empty if the database cannot tell. */
+  /** Selects values that have a prefix; empty if the database cannot judge them. */
   private static Optional<Selection> select(Column<?> column, byte[] prefix, Connection connection)
       throws SQLException {
     Syntax syntax = Dialects.of(connection);
