@@ -214,8 +214,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 .map(
                     each ->
                         Markup.of(
-                            "<span class=\"step\">%s: <b>%s</b></span> ",
-                            each.getKey(), each.getValue()))
+                            "<span class=\"step\">%s: <b>%s</b>%s</span> ",
+                            each.getKey(), each.getValue(), counted.complete() ? "" : " or more"))
                 .toList();
     return Markup.of(
         "<div>%s<span class=\"step soft\">counted %s%s</span></div>",

@@ -128,7 +128,17 @@ class RotationPageTests {
     assertThat(pageWithRetiredRows(0)).contains("<b>No rows</b>", "Schedule key 1 for destruction");
   }
 
+  @Test
+  void showsAPartialCountAsALowerBound() {
+    assertThat(pageWithRetiredRows(1, /* isComplete= */ false)).contains("<b>1</b> or more");
+    assertThat(pageWithRetiredRows(1)).doesNotContain("<b>1</b> or more");
+  }
+
   private static String pageWithRetiredRows(long rows) {
+    return pageWithRetiredRows(rows, /* isComplete= */ true);
+  }
+
+  private static String pageWithRetiredRows(long rows, boolean isComplete) {
     String column = "rows of customer.iban";
     Keyset like = keyset("AES256_GCM", null);
     Key retired =
@@ -142,7 +152,7 @@ class RotationPageTests {
             Map.of("active", ago(90), "retired", ago(30)),
             new Operations(0, 0, null),
             null,
-            new KeysetStatus.References(rows, ago(20), true, Map.of(column, rows)));
+            new KeysetStatus.References(rows, ago(20), isComplete, Map.of(column, rows)));
     Keyset keyset =
         new Keyset(
             "shop",

@@ -180,8 +180,10 @@ final class StatusText {
     List<String> facts = new ArrayList<>();
     References counted = key.references();
     if (counted != null) {
+      String bound = counted.complete() ? "" : "at least ";
       new TreeMap<>(counted.byData())
-          .forEach((data, rows) -> facts.add(Text.number(rows) + " " + data));
+          .forEach(
+              (data, rows) -> facts.add((rows > 0 ? bound : "") + Text.number(rows) + " " + data));
       if (!counted.complete()) {
         facts.add("not all data is counted");
       }
