@@ -8,12 +8,15 @@
  *
  * <h2>Counts</h2>
  *
- * <p>{@link References} counts when a key is due to end, then every ten minutes as long as the key
- * has references, and once more right before the key is erased. A count of zero permits only the
- * step that immediately follows it. Counting does not delay the refresh of the keyset, and a count
- * that takes longer than ten seconds causes a warning. A failed count is repeated at a later
- * refresh, with a backoff from ten seconds to ten minutes. The status shows the message and the fix
- * of a {@code LatchkeyException}, but only the type of any other exception.
+ * <p>{@link References} counts when a key is due to end, and once more right before the key is
+ * erased. In the background, one row is proof enough to keep a key. That check therefore stops at
+ * the first row, stores no count, and begins with the same row the next time. It is repeated after
+ * ten minutes, and for a retired key with a backoff of up to six hours, which the end of a run
+ * resets. A check without a finding has seen all rows. A count of zero permits only the step that
+ * immediately follows it. Counting does not delay the refresh of the keyset, and a count that takes
+ * longer than ten seconds causes a warning. A failed count is repeated at a later refresh, with a
+ * backoff from ten seconds to ten minutes. The status shows the message and the fix of a {@code
+ * LatchkeyException}, but only the type of any other exception.
  *
  * <p>At startup, each instance adds the names of the data that it counts to the document {@code
  * <keyset>.references} ({@link RegisteredData}). An encrypted attribute or its blind index is

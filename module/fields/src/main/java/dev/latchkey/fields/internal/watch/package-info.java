@@ -34,7 +34,8 @@
  * attributes, their blind indexes, and the columns of a {@code FieldCipher} that have a {@code
  * Reencryption} bean. The count also follows a run or a change of keys, but no key is disabled or
  * destroyed because of it. Each count compares the next 500 values with their indexes ({@link
- * IndexSample}).
+ * IndexSample}). A requested count reads each table once for all of its columns ({@code
+ * TableGroups}).
  *
  * <p>Two failed counts in a row cause the problem {@code rows-unknown}. A failed read of the
  * application that no count explains causes {@code read-failed} for an hour, or {@code

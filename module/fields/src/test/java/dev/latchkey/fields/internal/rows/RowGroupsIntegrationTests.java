@@ -116,6 +116,12 @@ class RowGroupsIntegrationTests {
     assertThat(groups(mail)).isEqualTo(values);
     assertThat(groups(hash)).isEqualTo(indexes);
     assertThat(groups(readByLatchkey)).isEqualTo(indexes);
+    TableGroups table = new TableGroups(List.of(mail, readByLatchkey, hash), 50);
+    assertThat(groups(table, mail)).isEqualTo(values);
+    assertThat(groups(table, hash)).isEqualTo(indexes);
+    assertThat(table.of(readByLatchkey)).isEmpty();
+    Column<Integer> missing = column(sql("missing"), CiphertextEncoding.NONE);
+    assertThat(new TableGroups(List.of(mail, hash, missing), 50).of(mail)).isEmpty();
 
     Set<Long> searched = Set.of(7L, 0xFFFF_FFFFL);
     IndexProbe probe = new IndexProbe(RowGroups.of(hash), searched, 60);
@@ -272,6 +278,18 @@ class RowGroupsIntegrationTests {
       for (RowGroups.Group each : range) {
         List<String> ids = each.ids().apply(120);
         assertThat(ids).hasSize((int) each.rows());
+        add(found, new Kind(each.content(), each.key()), ids);
+      }
+    }
+    return found;
+  }
+
+  private static Map<Kind, Set<String>> groups(TableGroups table, Column<Integer> column) {
+    Map<Kind, Set<String>> found = new HashMap<>();
+    for (TableGroups.Range range : table.of(column).orElseThrow()) {
+      for (RowGroups.Group each : range.groups()) {
+        List<String> ids = each.ids().apply(120);
+        assertThat(ids).hasSize((int) each.rows()).hasSizeLessThanOrEqualTo(50);
         add(found, new Kind(each.content(), each.key()), ids);
       }
     }
