@@ -105,6 +105,16 @@ class SiblingsTests {
             "WARNING  ../admin maps club_member.email", "WARNING  ../mailer maps", "Warnings: 2");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void takesALibraryWithAMainClassForAnApplicationOnlyIfItCanStart(boolean starts, int warnings) {
+    new TestProject(home.resolve("club/domain"))
+        .file("build.gradle", "bootJar.enabled = " + starts)
+        .file("src/main/java/Domain.java", "@SpringBootApplication\nclass Domain {}");
+
+    assertThat(warningsWith("")).hasSize(warnings).allMatch(it -> it.startsWith("../domain maps"));
+  }
+
   @Test
   void initNamesASiblingFirstAndSharesNothingUnasked() throws IOException {
     assertThat(init(web, "--no-server")).doesNotContain("Warning");

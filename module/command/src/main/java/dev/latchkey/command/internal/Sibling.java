@@ -21,7 +21,10 @@ public record Sibling(Project project, Path directory) {
 
   public static final String MANUAL = "Latchkey's docs/start/several-applications.md";
 
-  /** The modules with a main class, and those with a configuration that no other module uses. */
+  /**
+   * The modules with a main class or a configuration. A library often keeps both from its
+   * generator, so a module that others use needs a main class and an executable jar.
+   */
   public static List<Sibling> of(Project project) {
     ProjectLayout layout = new ProjectLayout(project.configurationNames());
     try {
@@ -32,9 +35,9 @@ public record Sibling(Project project, Path directory) {
           .filter(each -> Files.isDirectory(each.resolve("src/main")))
           .filter(
               each ->
-                  (layout.hasConfiguration(each)
-                          && modules.values().stream().noneMatch(it -> it.contains(each)))
-                      || MainClass.isIn(each))
+                  modules.values().stream().anyMatch(it -> it.contains(each))
+                      ? !Build.in(each).isPlainJar() && MainClass.isIn(each)
+                      : layout.hasConfiguration(each) || MainClass.isIn(each))
           .map(each -> new Sibling(project, each))
           .toList();
     } catch (IOException | UncheckedIOException | LatchkeyException ex) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.w3c.dom.Element;
 
 /** What the files of Maven or Gradle say about the project in a directory. */
 public final class Build {
@@ -21,6 +22,9 @@ public final class Build {
   private static final Pattern JAR = Pattern.compile("[/\\\\]spring-boot-(\\d[\\w.-]*)\\.jar");
 
   public static final String RESOURCES = "src/main/resources/";
+
+  private static final Pattern BOOT_JAR =
+      Pattern.compile("(?i)bootJar[^;{}\\n]*?(?:\\{[^{}]*?)?enabled[\\s=(]*(true|false)");
 
   /** The properties with which {@code init} names the files that it creates. */
   private static final List<String> LOCATIONS =
@@ -84,6 +88,26 @@ public final class Build {
                 .map(maven::textOf);
     return new ResourceSet(List.of(), excluded.toList()).contains(resource)
         && new MavenResources(maven.poms()).howToPackage(List.of(resource)).isEmpty();
+  }
+
+  /** Whether the build files show that the project gets no executable jar from Spring Boot. */
+  public boolean isPlainJar() {
+    MavenBuild maven = MavenBuild.in(directory);
+    if (maven.poms().isEmpty()) {
+      return BOOT_JAR
+          .matcher(GradleModules.configurationOf(directory))
+          .results()
+          .map(it -> it.group(1))
+          .distinct()
+          .toList()
+          .equals(List.of("false"));
+    }
+    List<Element> boot = maven.plugin("spring-boot-maven-plugin").toList();
+    return boot.stream()
+        .flatMap(it -> PomXml.at(it, "configuration/skip"))
+        .findFirst()
+        .map(it -> maven.textOf(it).equals("true"))
+        .orElse(boot.isEmpty());
   }
 
   /** The runtime modules, the parents, and the modules that the project needs only to compile. */

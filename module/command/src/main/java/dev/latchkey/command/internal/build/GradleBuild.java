@@ -70,14 +70,7 @@ record GradleBuild(String text) {
   }
 
   private static Stream<Path> files(Path directory) {
-    Path root =
-        withParents(directory)
-            .filter(
-                each ->
-                    Files.exists(each.resolve("settings.gradle"))
-                        || Files.exists(each.resolve("settings.gradle.kts")))
-            .findFirst()
-            .orElse(directory);
+    Path root = GradleModules.around(directory).map(GradleModules::root).orElse(directory);
     return withParents(directory)
         .takeWhile(each -> each.startsWith(root))
         .flatMap(each -> FILES.stream().map(each::resolve));

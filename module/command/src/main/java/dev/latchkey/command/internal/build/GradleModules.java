@@ -82,17 +82,29 @@ record GradleModules(Path root, String settings) {
             .collect(Collectors.joining("\n", "\n", ""));
   }
 
+  /** A generated module often keeps its own settings, which the build that includes it ignores. */
   static Optional<GradleModules> around(Path module) {
     return Stream.iterate(module, Objects::nonNull, Path::getParent)
         .flatMap(root -> script(root, "settings").map(it -> new GradleModules(root, it)).stream())
-        .findFirst();
+        .reduce((inner, outer) -> outer.includes(inner) ? outer : inner);
   }
 
-  /** The root and the included projects. If the settings compute those, each one with a script. */
+  private boolean includes(GradleModules inner) {
+    return GradleBuild.statements(inner.settings, "include").isEmpty()
+        && GradleBuild.statements(settings, "include").stream()
+            .flatMap(GradleBuild::literals)
+            .anyMatch(it -> it.matches("[\\w.:/-]+") && defaultDirectory(it).equals(inner.root));
+  }
+
+  /** The root and the included projects. Unless the settings list all, each one with a script. */
   List<Path> all() {
     List<String> includes = GradleBuild.statements(settings, "include");
-    Stream<Path> included =
+    boolean isComplete =
         includes.stream().allMatch(it -> it.matches("(?:[\\s(),]|[\"'][\\w.:/-]+[\"'])*+"))
+            && GradleBuild.statements(settings, "apply").stream()
+                .allMatch(it -> new GradleBuild(it).appliesLatchkey());
+    Stream<Path> included =
+        isComplete
             ? includes.stream().flatMap(GradleBuild::literals).map(this::directory)
             : withScript();
     return Stream.concat(Stream.of(root), included).filter(Files::isDirectory).distinct().toList();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +76,8 @@ class RuntimeModulesTests {
       strings = {
         "include 'api',\n  ':apps:web'\ninclude(\"db\")",
         "include 'api', 'web', 'db'\nproject(':web').projectDir = file(\"apps/$name\")",
-        "names.each { include it }"
+        "names.each { include it }",
+        "include 'api'\napply(from = \"apps/more.settings.gradle\")"
       })
   void listsAllProjectsOfGradle(String settings) throws IOException {
     gradle("");
@@ -85,6 +87,47 @@ class RuntimeModulesTests {
 
     assertThat(names(web().allModules())).isEqualTo(" api apps/web db");
     assertThat(web().root()).isEqualTo(root);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"api", "apps:web"})
+  void ignoresTheSettingsOfAnIncludedProject(String project) throws IOException {
+    gradle("implementation project(':api')");
+    write(
+        "settings.gradle",
+        "include ':api', ':apps:web', ':db'; apply from: 'gradle/latchkey/latchkey.gradle'");
+    write(project.replace(':', '/') + "/settings.gradle", "rootProject.name = 'generated'");
+
+    assertThat(names(web().runtimeModules())).isEqualTo("api db");
+    assertThat(names(web().allModules())).isEqualTo(" api apps/web db");
+    assertThat(web().runtime().warnings()).isEmpty();
+    assertThat(web().file().orElseThrow().starter()).isEqualTo(BuildFile.LATCHKEY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, '', ''",
+    "true, '', 'bootJar {\n  enabled = false\n}'",
+    "true, '', 'tasks.withType<BootJar> { isEnabled = false }'",
+    "true, 'subprojects { tasks.named(\"bootJar\") { enabled false } }', ''",
+    "false, 'subprojects { bootJar.enabled = false }', 'bootJar.enabled = true'",
+    "false, '', 'bootJar { archiveFileName = \"a.jar\" }; jar { enabled = false }'"
+  })
+  void seesThatGradleBuildsNoExecutableJar(boolean isPlain, String parent, String own)
+      throws IOException {
+    gradle(own);
+    write("build.gradle", parent);
+
+    assertThat(web().isPlainJar()).isEqualTo(isPlain);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, , ", "false, '', ", "true, '', true", "false, true, false"})
+  void seesThatMavenBuildsNoExecutableJar(
+      boolean isPlain, @Nullable String parentSkips, @Nullable String skips) throws IOException {
+    maven(bootPlugin(skips), bootPlugin(parentSkips), "");
+
+    assertThat(web().isPlainJar()).isEqualTo(isPlain);
   }
 
   @ParameterizedTest
@@ -176,6 +219,13 @@ class RuntimeModulesTests {
         web + "<parent><artifactId>all</artifactId><relativePath>../..</relativePath></parent>");
     pom("api", api);
     pom("db", "");
+  }
+
+  private static String bootPlugin(@Nullable String skips) {
+    return skips == null
+        ? ""
+        : "<build><plugins><plugin><artifactId>spring-boot-maven-plugin</artifactId><configuration>%s</configuration></plugin></plugins></build>"
+            .formatted(skips.isEmpty() ? "" : "<skip>" + skips + "</skip>");
   }
 
   /** Square brackets stand for a dependency. */
