@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ record Job(Followed job, Wire wire) {
   /** Empty if the instance has no data of that keyset. */
   static Optional<Job> of(KeysetOwner keyset, Wire wire) {
     return Optional.ofNullable(ReflectionTestUtils.getField(keyset.data(), "reencryption"))
+        .filter(job -> !job.equals(DataReencryption.NONE))
         .map(job -> new Job((Followed) job, wire));
   }
 
