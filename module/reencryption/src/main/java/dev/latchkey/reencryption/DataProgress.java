@@ -29,7 +29,7 @@ record DataProgress(
   /** How many failed rows are stored. The log has more. */
   static final int LISTED = 10;
 
-  /** The share of the work on a value that remains for its own pass once it is written. */
+  /** The share of the work on a written value that remains if triggers require a further pass. */
   private static final double CHECK = 0.25;
 
   DataProgress {
@@ -65,15 +65,14 @@ record DataProgress(
         Stream.concat(triggers.stream(), more.triggers.stream()).distinct().toList());
   }
 
-  DataProgress plusWritten(long values) {
-    return new DataProgress(
-        name, table, decrypts, total, read, changed + values, failed, failures, triggers);
+  DataProgress plusWritten(long values, List<String> fired) {
+    return plus(new DataProgress(name, table, decrypts, 0L, 0, values, 0, List.of(), fired));
   }
 
   /** The work so far, in values. One that was written with an earlier column is nearly done. */
   long done() {
     long written = total == null ? changed : Math.min(changed, total);
-    return read + (long) ((1 - CHECK) * Math.max(0, written - read));
+    return read + (long) ((triggers.isEmpty() ? 1 : 1 - CHECK) * Math.max(0, written - read));
   }
 
   /** Returns this progress with only the rows that still fail. */

@@ -31,11 +31,17 @@ final class FailedRows<I> {
 
   private long notDecrypted;
   private long notWritten;
+  private boolean isQuiet;
 
   FailedRows(Rows<I> rows, String keyset, Consumer<String> listener) {
     this.listener = listener;
     this.rows = rows;
     this.keyset = keyset;
+  }
+
+  /** Leaves the warnings to a later pass through the same rows. */
+  void beQuiet() {
+    isQuiet = true;
   }
 
   void notDecrypted(I id, Exception error) {
@@ -77,7 +83,7 @@ final class FailedRows<I> {
   }
 
   private void log(long beyondLimit, String message) {
-    if (beyondLimit > 0) {
+    if (beyondLimit > 0 || isQuiet) {
       further.debug("{}; left unchanged", message);
     } else {
       listener.accept(message);

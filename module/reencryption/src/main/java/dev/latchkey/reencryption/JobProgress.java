@@ -89,10 +89,16 @@ record JobProgress(
   }
 
   /** With the values that a pass has written in later columns, by the names of those columns. */
-  JobProgress plusWritten(Map<String, Long> values) {
+  JobProgress plusWritten(Map<String, Long> values, List<String> triggers) {
     long all = reencrypted + values.values().stream().mapToLong(Long::longValue).sum();
     List<DataProgress> credited =
-        columns.stream().map(it -> it.plusWritten(values.getOrDefault(it.name(), 0L))).toList();
+        columns.stream()
+            .map(
+                it ->
+                    values.containsKey(it.name())
+                        ? it.plusWritten(values.get(it.name()), triggers)
+                        : it)
+            .toList();
     return new JobProgress(
         position, complete, read, all, failed, total, perSecond, problem, credited);
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.internal.jdbc.LaterColumn;
+import dev.latchkey.reencryption.TablePass.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +38,10 @@ final class ReencryptionWork implements Runnable {
 
   private final List<Reencryption<?>> data;
   private final Map<Part<?>, Long> writtenEarlier = new HashMap<>();
+
+  /** The parts that the pass of an earlier part has completed, until the position reaches them. */
+  private final Map<Part<?>, Member<?>> finished = new HashMap<>();
+
   private long doneBefore;
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates(this::isStopped);
@@ -99,8 +105,9 @@ final class ReencryptionWork implements Runnable {
     JobProgress all = progress;
     boolean isNew = progress.columns().isEmpty();
     Long total = 0L;
+    Function<Part<?>, OptionalLong> totals = CountsByTable.totals(parts);
     for (Part<?> each : parts) {
-      OptionalLong rows = total == null ? OptionalLong.empty() : each.rows().totalIfKnown();
+      OptionalLong rows = total == null ? OptionalLong.empty() : totals.apply(each);
       total = total != null && rows.isPresent() ? Long.valueOf(total + rows.getAsLong()) : null;
       if (isNew) {
         all = all.plus(unread(each.data(), rows.isPresent() ? rows.getAsLong() : null));
@@ -114,8 +121,8 @@ final class ReencryptionWork implements Runnable {
         data.what(), data.table(), data.decrypts(), total, 0, 0, 0, List.of(), List.of());
   }
 
-  /** They are only reported, so a failure does not interrupt the run. */
-  private static List<String> triggers(Rows<?> rows) {
+  /** Returns null if they are unknown, which does not interrupt the run. */
+  private static @Nullable List<String> triggers(Rows<?> rows) {
     try {
       List<String> names = rows.triggers();
       if (!names.isEmpty()) {
@@ -128,7 +135,7 @@ final class ReencryptionWork implements Runnable {
       return names;
     } catch (Exception ex) {
       logger.warn("The triggers of the {} are unknown: {}", rows.what(), ex.getClass().getName());
-      return List.of();
+      return null;
     }
   }
 
@@ -204,7 +211,8 @@ final class ReencryptionWork implements Runnable {
       }
       // a pass also writes the other columns of its table
       shared.inTableOf(part).forEach(each -> gates.require(each.rows(), each.data().decrypts()));
-      boolean isComplete = run(part, position, shared);
+      Member<?> done = finished.remove(part);
+      boolean isComplete = done == null ? run(part, position, shared) : credit(done);
       if (isComplete) {
         gates.finish(part.rows(), part.data().decrypts());
       }
@@ -233,59 +241,90 @@ final class ReencryptionWork implements Runnable {
   private <I> boolean run(Part<I> part, Position position, SharedRows shared) {
     Rows<I> rows =
         gates.reviewed(part.data().ordered(part.rows(), position), part.data().decrypts());
-    int columns = Math.max(1, shared.inTableOf(part).size());
-    if (failed.first() != null || !(rows instanceof Rows.OfColumn<I> column)) {
-      return pass(part, rows, position, Map.of(), columns);
+    Object after = rows.idAt(position);
+    Run<I> run = part.data().start(rows, after);
+    run.inJob(writtenEarlier.getOrDefault(part, 0L), /* isLast= */ true);
+    List<String> triggers = triggers(part.rows());
+    List<Member<I>> members =
+        failed.first() == null && rows instanceof Rows.OfColumn<I> column
+            ? shared.pass(part, column, run, gates, finished.keySet())
+            : List.of();
+    List<Member<I>> later = members.stream().skip(1).toList();
+    // a trigger may change rows that the pass has left behind, so a second pass checks them
+    Predicate<Member<I>> isLast =
+        it -> after == null && (List.of().equals(triggers) || writtenEarlier.containsKey(it.part));
+    later.forEach(it -> it.run.inJob(writtenEarlier.getOrDefault(it.part, 0L), isLast.test(it)));
+    Consumer<Progress<I>> listener =
+        reporter(part, rows, run, later, triggers).andThen(delay(part, later, shared));
+    if (later.isEmpty()) {
+      return part.data().finish(run, listener).complete();
     }
-    Map<Part<?>, LaterColumn<I>> later = shared.after(part, column.column(), gates);
     try {
-      return pass(part, column.with(List.copyOf(later.values())), position, later, columns);
+      boolean isComplete = new TablePass<>(members).toEnd(part.data().batch(), listener).complete();
+      later.stream()
+          .filter(isLast)
+          .filter(it -> !it.hasLeft())
+          .forEach(it -> finished.put(it.part, it));
+      return isComplete;
     } finally {
-      later.forEach((each, values) -> writtenEarlier.merge(each, values.written(), Long::sum));
+      later.forEach(it -> writtenEarlier.merge(it.part, it.run.written(), Long::sum));
     }
   }
 
-  private <I> boolean pass(
-      Part<I> part,
-      Rows<I> rows,
-      Position position,
-      Map<Part<?>, LaterColumn<I>> later,
-      int columns) {
-    Run<I> run = part.data().start(rows, rows.idAt(position));
-    run.follow(writtenEarlier.getOrDefault(part, 0L));
+  /**
+   * Adds the rows of a finished part only now: an instance that resumes at an earlier position
+   * reads them again. What it has written is part of the progress already.
+   */
+  private <I> boolean credit(Member<I> done) {
+    Progress<I> all = done.run.end(true);
+    reporter(done.part, done.rows, done.run, List.of(), triggers(done.rows))
+        .accept(new Progress<>(all.position(), true, all.read(), 0, 0, all.failed(), Map.of()));
+    return !stopped;
+  }
+
+  private <I> Consumer<Progress<I>> reporter(
+      Part<?> part, Rows<I> rows, Run<I> run, List<Member<I>> later, @Nullable List<String> found) {
     if (hidden == null && run.hidden() != null) {
       hidden = run.hidden();
       progress = progress.at(FROM_THE_START);
     }
     JobProgress before = progress;
     DataProgress column = unread(part.data(), 0L);
-    List<String> triggers = triggers(part.rows());
-    Consumer<Progress<?>> delay = throttle.forPass(columns, writtenEarlier.getOrDefault(part, 0L));
-    return part.data()
-        .finish(
-            run,
-            more -> {
-              if (more.overtaken() > 0) {
-                overtaken = true;
-              }
-              Position reached =
-                  hidden == null ? rows.position(part.name(), more.position()) : FROM_THE_START;
-              Map<String, Long> written = new HashMap<>();
-              later.forEach((each, values) -> written.put(each.data().what(), values.written()));
-              progress =
-                  failed.first() == null
-                      ? withRate(
-                          before
-                              .plus(more, reached, /* rate= */ 0)
-                              .plus(column.reached(more, run.failures(), triggers))
-                              .plusWritten(written))
-                      : before.plusReencrypted(more);
-              delay.accept(more);
-              if (stopped) {
-                Thread.currentThread().interrupt();
-              }
-            })
-        .complete();
+    List<String> triggers = found == null ? List.of() : found;
+    return more -> {
+      if (more.overtaken() > 0
+          || later.stream().anyMatch(it -> it.run.progress(false).overtaken() > 0)) {
+        overtaken = true;
+      }
+      Position reached =
+          hidden == null ? rows.position(part.name(), more.position()) : FROM_THE_START;
+      Map<String, Long> written = new HashMap<>();
+      later.forEach(each -> written.put(each.part.data().what(), each.run.written()));
+      progress =
+          failed.first() == null
+              ? withRate(
+                  before
+                      .plus(more, reached, /* rate= */ 0)
+                      .plus(column.reached(more, run.failures(), triggers))
+                      .plusWritten(written, triggers))
+              : before.plusReencrypted(more);
+    };
+  }
+
+  private <I> Consumer<Progress<I>> delay(Part<I> part, List<Member<I>> later, SharedRows shared) {
+    long written =
+        Stream.concat(Stream.of(part), later.stream().map(it -> it.part))
+            .mapToLong(it -> writtenEarlier.getOrDefault(it, 0L))
+            .sum();
+    var delay = throttle.forPass(Math.max(1, shared.inTableOf(part).size()), written);
+    return more -> {
+      delay.accept(
+          Stream.concat(Stream.of(more), later.stream().map(it -> it.run.progress(false)))
+              .toList());
+      if (stopped) {
+        Thread.currentThread().interrupt();
+      }
+    };
   }
 
   /**

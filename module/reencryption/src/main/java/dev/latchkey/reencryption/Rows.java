@@ -7,7 +7,6 @@ import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.RowIdText;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.ColumnWriter;
-import dev.latchkey.reencryption.internal.jdbc.LaterColumn;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
@@ -45,11 +44,6 @@ interface Rows<I> {
    * @param failed receives each row that cannot be written, and why
    */
   int replace(List<Change<I>> changes, BiConsumer<I, String> failed);
-
-  /** How many changes end a batch early. */
-  default int mostChanges() {
-    return Integer.MAX_VALUE;
-  }
 
   OptionalLong total();
 
@@ -137,14 +131,10 @@ interface Rows<I> {
       return writer.replace(changes, failed);
     }
 
-    @Override
-    public int mostChanges() {
-      return writer.mostChanges();
-    }
-
-    /** The same rows, whose replacements also write other columns. */
-    Rows<I> with(List<LaterColumn<I>> later) {
-      return new OfColumn<>(column, new ColumnWriter<>(column, later), associatedData, check);
+    /** The same rows, found by the key of another column. */
+    <J> OfColumn<J> foundBy(Column<J> other) {
+      return of(
+          new Column<>(column.sql().foundBy(other.sql().id()), column.encoding(), other.route()));
     }
 
     @Override
@@ -183,7 +173,7 @@ interface Rows<I> {
       }
     }
 
-    private <J> Rows<J> of(Column<J> other) {
+    private <J> OfColumn<J> of(Column<J> other) {
       return new OfColumn<>(other, new ColumnWriter<>(other), associatedData, check);
     }
 

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
+import dev.latchkey.reencryption.internal.RoutedReencryptor.Opened;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
 import java.security.GeneralSecurityException;
@@ -15,7 +16,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +34,6 @@ final class Run<I> {
   private final Rows<I> rows;
   private final @Nullable LatchkeyException hidden;
   private final FailedRows<I> failed;
-  private final List<Change<I>> pending = new ArrayList<>();
   private final Map<Long, Long> found = new HashMap<>();
   private final boolean isWhole;
   private final long startedAt = System.nanoTime();
@@ -41,6 +43,8 @@ final class Run<I> {
   private long reencrypted;
   private long overtaken;
   private long logged;
+  private boolean isInJob;
+  private long joined;
   private long writtenEarlier;
   private @Nullable Long total;
 
@@ -59,9 +63,27 @@ final class Run<I> {
     return hidden;
   }
 
-  /** Notes for the log how many values the passes of other columns have written. */
-  void follow(long written) {
+  /**
+   * Makes this run a part of a job, which counts the remaining rows itself.
+   *
+   * @param written how many of its values earlier passes have written
+   * @param isLast whether no further pass will read these rows, and report those that fail
+   */
+  void inJob(long written, boolean isLast) {
+    isInJob = true;
     writtenEarlier = written;
+    if (!isLast) {
+      failed.beQuiet();
+    }
+  }
+
+  @Nullable I position() {
+    return position;
+  }
+
+  /** How many values this run has written, also in the updates of other columns. */
+  long written() {
+    return reencrypted + joined;
   }
 
   /** The first rows that have failed so far. */
@@ -75,10 +97,10 @@ final class Run<I> {
     if (found == null) {
       return false;
     }
-    if (!found.hasNext()) {
-      return hidden == null;
-    }
-    StoredRow<I> row = found.next();
+    return found.hasNext() ? needsNothing(found.next()) : hidden == null;
+  }
+
+  boolean needsNothing(StoredRow<I> row) {
     try {
       return !row.isObsolete()
           && (!reencryptor.needsReencryption(row.bytes())
@@ -97,17 +119,16 @@ final class Run<I> {
       if (!hasNext(all)) {
         return end(true);
       }
-      long bytes = 0;
-      for (int i = 0; i < batch && bytes < StoredRow.BATCH_BYTES && hasNext(all); i++) {
+      List<StoredRow<I>> some = new ArrayList<>();
+      for (long bytes = 0;
+          some.size() < batch && bytes < StoredRow.BATCH_BYTES && all.hasNext(); ) {
         StoredRow<I> row = all.next();
         bytes += row.size();
-        take(row);
-        if (!pending.isEmpty() && pending.size() >= rows.mostChanges()) {
-          break;
-        }
+        some.add(row);
       }
+      List<Change<I>> changes = take(some, right -> {});
       try {
-        write();
+        write(changes, failures -> rows.replace(changes, failures));
       } catch (CancellationException ex) {
         if (!Thread.currentThread().isInterrupted()) {
           throw ex;
@@ -132,59 +153,104 @@ final class Run<I> {
     }
   }
 
-  private void take(StoredRow<I> row) {
-    read++;
-    taken = row.id();
-    reencryptor.keyId(row.bytes()).ifPresent(key -> found.merge(key, 1L, Long::sum));
-    if (row.isObsolete()) {
-      if (row.stored() != null) {
-        pending.add(new Change<>(row, null));
-      }
-    } else if (reencryptor.needsReencryption(row.bytes())) {
-      reencrypt(row);
-    }
+  /**
+   * Decrypts all rows before the first is encrypted: Java expands an AES key whenever the key
+   * changes.
+   */
+  List<Opened> open(List<StoredRow<I>> some) {
+    return some.stream().map(this::open).toList();
   }
 
-  private void reencrypt(StoredRow<I> row) {
-    if (row.failure() != null) {
-      failed.withoutAssociatedData(row.id(), row.failure());
-      return;
+  private Opened open(StoredRow<I> row) {
+    if (row.isObsolete() || row.failure() != null || !reencryptor.needsReencryption(row.bytes())) {
+      return row::bytes;
     }
     try {
-      byte[] bytes = reencryptor.reencrypt(row.bytes(), row.associatedData());
-      if (!Arrays.equals(bytes, row.bytes())) {
-        pending.add(new Change<>(row, bytes));
+      if (reencryptor instanceof RoutedReencryptor values) {
+        return values.open(row.bytes(), row.associatedData());
       }
+      byte[] bytes = reencryptor.reencrypt(row.bytes(), row.associatedData());
+      return () -> bytes;
     } catch (GeneralSecurityException ex) {
-      failed.notDecrypted(row.id(), ex);
+      return () -> {
+        throw ex;
+      };
     }
   }
 
-  private void write() {
-    if (!pending.isEmpty()) {
+  /**
+   * Counts rows, reports those that fail, and returns what to write.
+   *
+   * @param right receives each row that is known to need no change
+   */
+  List<Change<I>> take(List<StoredRow<I>> some, Consumer<StoredRow<I>> right) {
+    List<Change<I>> changes = new ArrayList<>();
+    Iterator<Opened> opened = open(some).iterator();
+    for (StoredRow<I> row : some) {
+      count(row, /* isWritten= */ false);
+      taken = row.id();
+      try {
+        byte[] bytes = opened.next().replacement();
+        if (row.isObsolete()) {
+          if (row.stored() != null) {
+            changes.add(new Change<>(row, null));
+          }
+        } else if (row.failure() != null) {
+          if (reencryptor.needsReencryption(row.bytes())) {
+            failed.withoutAssociatedData(row.id(), row.failure());
+          }
+        } else if (Arrays.equals(bytes, row.bytes())) {
+          right.accept(row);
+        } else {
+          changes.add(new Change<>(row, bytes));
+        }
+      } catch (GeneralSecurityException ex) {
+        failed.notDecrypted(row.id(), ex);
+      }
+    }
+    return changes;
+  }
+
+  /**
+   * Counts a row as read.
+   *
+   * @param isWritten whether the update of an earlier column has replaced its value
+   */
+  void count(StoredRow<I> row, boolean isWritten) {
+    read++;
+    joined += isWritten ? 1 : 0;
+    reencryptor.keyId(row.bytes()).ifPresent(key -> found.merge(key, 1L, Long::sum));
+  }
+
+  /**
+   * Ends a batch.
+   *
+   * @param writer passes on the rows that fail, and returns how many it has replaced
+   */
+  void write(List<Change<I>> changes, ToIntFunction<BiConsumer<I, String>> writer) {
+    if (!changes.isEmpty()) {
       long failedBefore = failed.count();
-      int replaced = rows.replace(List.copyOf(pending), failed::notWritten);
+      int replaced = writer.applyAsInt(failed::notWritten);
       reencrypted += replaced;
-      overtaken += pending.size() - replaced - (failed.count() - failedBefore);
-      pending.clear();
+      overtaken += changes.size() - replaced - (failed.count() - failedBefore);
     }
     position = taken;
     if (read / LOG_INTERVAL > logged) {
-      if (logged == 0 && isWhole) { // a short run counts nothing
+      if (logged == 0 && isWhole && !isInJob) { // a short run counts nothing
         OptionalLong counted = rows.totalIfKnown();
         total = counted.isPresent() ? counted.getAsLong() : null;
       }
       logged = read / LOG_INTERVAL;
       long seconds = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt));
-      log("so far", ", " + JobProgress.rest(total, read, read / seconds));
+      log("so far", isInJob ? "" : ", " + JobProgress.rest(total, read, read / seconds));
     }
   }
 
-  private Progress<I> progress(boolean complete) {
+  Progress<I> progress(boolean complete) {
     return new Progress<>(position, complete, read, reencrypted, overtaken, failed.count(), found);
   }
 
-  private Progress<I> end(boolean complete) {
+  Progress<I> end(boolean complete) {
     String done = hidden == null ? "done" : "done with the visible rows";
     log(complete ? done : "interrupted", "");
     return progress(complete);
@@ -192,6 +258,7 @@ final class Run<I> {
 
   private void log(String how, String rest) {
     boolean decrypts = reencryptor instanceof RoutedReencryptor values && values.decrypts();
+    long earlier = writtenEarlier + joined;
     logger.info(
         "{} of the {} with keyset {}, {}: {} read, {} {}{}, {} changed in the meantime, {}{}",
         decrypts ? "Decryption" : "Re-encryption",
@@ -201,7 +268,7 @@ final class Run<I> {
         read,
         reencrypted,
         decrypts ? "decrypted" : "re-encrypted",
-        writtenEarlier == 0 ? "" : " now and %s with earlier columns".formatted(writtenEarlier),
+        earlier == 0 ? "" : " now and %s with earlier columns".formatted(earlier),
         overtaken,
         failed,
         rest);

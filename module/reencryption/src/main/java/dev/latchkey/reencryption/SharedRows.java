@@ -2,22 +2,26 @@ package dev.latchkey.reencryption;
 
 import static dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql.label;
 
+import dev.latchkey.reencryption.TablePass.Member;
 import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
-import dev.latchkey.reencryption.internal.jdbc.LaterColumn;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
+import dev.latchkey.reencryption.internal.jdbc.TablePages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decides which later columns the pass of a column may write in the same statements. */
+/** Decides which later columns join the pass of a column, in a {@link TablePass}. */
 final class SharedRows {
+
+  private static final Logger logger = LoggerFactory.getLogger(SharedRows.class);
 
   private record Table(String name, @Nullable String tenant) {
 
@@ -50,17 +54,33 @@ final class SharedRows {
   }
 
   /**
-   * Returns the later parts that go along with a part, in their order.
+   * Returns the members of a pass, in their order; none if the first part has to go alone.
    *
-   * @param leader its column, with the key by which its pass finds rows
+   * @param own its rows, with the key by which its pass finds them
+   * @param finished the later parts that an earlier pass has completed
    */
-  <I> Map<Part<?>, LaterColumn<I>> after(Part<I> first, Column<I> leader, RunGates gates) {
-    Map<Part<?>, LaterColumn<I>> later = new LinkedHashMap<>();
+  <I> List<Member<I>> pass(
+      Part<I> first, Rows.OfColumn<I> own, Run<I> run, RunGates gates, Set<Part<?>> finished) {
+    Column<I> leader = own.column();
     List<String> key = leader.sql().id().names().stream().map(JdbcColumnSql::label).toList();
-    if (!leader.sql().hasKey() || key.contains(label(leader.sql().column()))) {
-      return later;
+    if (!leader.sql().hasKey()
+        || key.contains(label(leader.sql().column()))
+        || !leader.sql().otherSources().isEmpty()) {
+      return List.of();
     }
-    List<Part<?>> all = tables.getOrDefault(Table.of(leader), List.of(first));
+    List<Member<I>> members = new ArrayList<>();
+    members.add(
+        new Member<>(
+            first,
+            own,
+            run,
+            new TablePages.Source<>(
+                leader, own.associatedData(), ofAttributes.contains(first.data())),
+            List.of()));
+    List<Part<?>> all =
+        tables.getOrDefault(Table.of(leader), List.of(first)).stream()
+            .filter(it -> !finished.contains(it))
+            .toList();
     Map<Reencryption<?>, String> open = new HashMap<>(Map.of(first.data(), leader.sql().column()));
     Set<String> changing = new HashSet<>(Set.of(label(leader.sql().column())));
     Set<Reencryption<?>> together = new HashSet<>(Set.of(first.data()));
@@ -78,21 +98,35 @@ final class SharedRows {
           // a column that reads an earlier one has to see its new value
           && sql.selected().stream()
               .allMatch(it -> indexes.contains(it) || !changing.contains(label(it)))) {
-        together.add(part.data());
-        later.put(
-            part,
-            new LaterColumn<>(
-                leader,
-                rows.column(),
-                rows.routed(part.data().reencryptor()),
-                gates.reviewed(rows, associatedData(rows, indexes), part.data().decrypts()),
-                ofAttributes.contains(part.data()),
-                indexes));
+        try {
+          if (members.size() == 1 && !own.writer().leads()) {
+            return List.of();
+          }
+          members.add(member(part, rows.foundBy(leader), indexes, gates));
+          together.add(part.data());
+        } catch (RuntimeException ex) { // its own pass reports that
+          logger.debug("The {} get their own pass: {}", rows.what(), ex.getClass().getName());
+        }
       }
       open.put(part.data(), sql.column());
       changing.add(label(sql.column()));
     }
-    return later;
+    return members.size() == 1 ? List.of() : members;
+  }
+
+  private <I> Member<I> member(
+      Part<?> part, Rows.OfColumn<I> rows, List<String> indexes, RunGates gates) {
+    boolean decrypts = part.data().decrypts();
+    Rows.OfColumn<I> reviewed = (Rows.OfColumn<I>) gates.reviewed(rows, decrypts);
+    return new Member<>(
+        part,
+        reviewed,
+        new Run<>(part.data().reencryptor(), reviewed, /* position= */ null, failure -> {}),
+        new TablePages.Source<>(
+            rows.column(),
+            gates.reviewed(rows, associatedData(rows, indexes), decrypts),
+            ofAttributes.contains(part.data())),
+        indexes);
   }
 
   /** An index whose pass is over is not computed again, so the attribute has to check it. */

@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -27,25 +28,28 @@ final class Throttle {
   }
 
   /**
-   * Returns what waits after each batch of one column.
+   * Returns what waits after each batch of a pass. It receives the progress of each of its columns.
    *
-   * @param writtenEarlier how many of its values the passes of other columns have written
+   * @param writtenEarlier how many of their values other passes have written
    */
-  Consumer<Progress<?>> forPass(int columns, long writtenEarlier) {
+  Consumer<List<? extends Progress<?>>> forPass(int columns, long writtenEarlier) {
     AtomicLong read = new AtomicLong();
     AtomicLong changed = new AtomicLong();
-    return sum ->
-        await(
-            rows(
-                sum.read() - read.getAndSet(sum.read()),
-                sum.reencrypted() - changed.getAndSet(sum.reencrypted()),
-                columns,
-                sum.read() <= writtenEarlier));
+    return all -> {
+      long values = all.stream().mapToLong(Progress::read).sum();
+      long updates = all.stream().mapToLong(Progress::reencrypted).sum();
+      await(
+          rows(
+              values - read.getAndSet(values),
+              updates - changed.getAndSet(updates),
+              columns,
+              values <= writtenEarlier));
+    };
   }
 
   /**
-   * For how many rows a batch counts. A run reads a table once for each column, so a value that is
-   * only read counts as its share of a row.
+   * For how many rows a batch counts. A run reads each column of a table, so a value that is only
+   * read counts as its share of a row.
    *
    * @param columns how many columns of the table the run reads
    * @param isCheck whether the pass of an earlier column has written these values

@@ -121,7 +121,7 @@ class OneWriteIntegrationTests {
 
     work.run();
 
-    assertThat(read.stream().distinct()).startsWith(0L, 50L, 71L, 92L, 100L);
+    assertThat(read.stream().distinct()).startsWith(0L, 21L, 42L, 63L, 84L, 100L);
   }
 
   @Test
@@ -398,7 +398,7 @@ class OneWriteIntegrationTests {
         });
   }
 
-  private static People compare(Database database, Consumer<People> preparation) {
+  static People compare(Database database, Consumer<People> preparation) {
     return compare(database, ROWS, "id", preparation);
   }
 
@@ -419,19 +419,23 @@ class OneWriteIntegrationTests {
     return people;
   }
 
-  private static void assertSame(JobProgress actual, JobProgress expected) {
+  /** Beyond a column that fails, separate passes add what they write only to the sum. */
+  static void assertSame(JobProgress actual, JobProgress expected) {
+    assertThat(actual.columns().stream().mapToLong(DataProgress::changed).sum())
+        .isEqualTo(expected.reencrypted());
     assertThat(actual)
         .usingRecursiveComparison()
-        .ignoringFieldsMatchingRegexes("perSecond", ".*triggers")
+        .ignoringFieldsMatchingRegexes(
+            "perSecond", expected.complete() ? ".*triggers" : ".*(triggers|changed)")
         .ignoringCollectionOrder()
         .isEqualTo(expected);
   }
 
-  private static JobProgress run(List<Reencryption<?>> data) {
+  static JobProgress run(List<Reencryption<?>> data) {
     return run(data, JobProgress.NONE);
   }
 
-  private static JobProgress run(List<Reencryption<?>> data, JobProgress earlier) {
+  static JobProgress run(List<Reencryption<?>> data, JobProgress earlier) {
     ReencryptionWork work = new ReencryptionWork(data, earlier);
     work.run();
     return work.progress();

@@ -2,10 +2,23 @@ package dev.latchkey.reencryption.internal;
 
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
+import java.security.GeneralSecurityException;
 import java.util.Optional;
 
 /** A re-encryptor that asks the database about a value, and has to ask the one of its tenant. */
 public interface RoutedReencryptor extends Reencryptor {
+
+  /** A value that is decrypted, and waits to be encrypted. */
+  @FunctionalInterface
+  interface Opened {
+    byte[] replacement() throws GeneralSecurityException;
+  }
+
+  /** Does the first half of {@link #reencrypt}. */
+  default Opened open(byte[] stored, byte[] associatedData) throws GeneralSecurityException {
+    byte[] replacement = reencrypt(stored, associatedData);
+    return () -> replacement;
+  }
 
   /** The re-encryptor for the rows that a route leads to. */
   Reencryptor on(Route route);

@@ -185,18 +185,31 @@ public record StoredValues(
 
   @Override
   public byte[] reencrypt(byte[] stored, byte[] associatedData) throws GeneralSecurityException {
+    return open(stored, associatedData).replacement();
+  }
+
+  @Override
+  public Opened open(byte[] stored, byte[] associatedData) throws GeneralSecurityException {
+    Supplier<byte[]> replacement = reported(() -> opened(inRow.apply(associatedData), stored));
+    return () -> reported(replacement);
+  }
+
+  private Supplier<byte[]> opened(ValueCipher<?> cipher, byte[] stored) {
+    if (decrypts) {
+      return () -> asTenant(cipher, () -> cipher.decrypt(stored, form));
+    }
+    if (cipher.acceptsPlaintext()
+        && !cipher.writesPlaintext()
+        && cipher.isPlaintext(stored, form)) {
+      beforeReplacing.check(stored);
+      return asTenant(cipher, () -> cipher.reencryption(stored, form));
+    }
+    return cipher.reencryption(stored, form);
+  }
+
+  private static <T> T reported(Supplier<T> step) throws GeneralSecurityException {
     try {
-      ValueCipher<?> cipher = inRow.apply(associatedData);
-      if (decrypts) {
-        return asTenant(cipher, () -> cipher.decrypt(stored, form));
-      }
-      if (cipher.acceptsPlaintext()
-          && !cipher.writesPlaintext()
-          && cipher.isPlaintext(stored, form)) {
-        beforeReplacing.check(stored);
-        return asTenant(cipher, () -> cipher.reencrypt(stored, form));
-      }
-      return cipher.reencrypt(stored, form);
+      return step.get();
     } catch (IllegalStateException | IllegalArgumentException ex) {
       // these are the cipher's own messages, which contain no value
       throw new GeneralSecurityException(
@@ -204,7 +217,7 @@ public record StoredValues(
     }
   }
 
-  private byte[] asTenant(ValueCipher<?> cipher, Supplier<byte[]> task) {
+  private <T> T asTenant(ValueCipher<?> cipher, Supplier<T> task) {
     return route == null || cipher.former() == null ? task.get() : route.call(task);
   }
 }

@@ -224,19 +224,20 @@ public record ValueCipher<T>(
   }
 
   /**
-   * Re-encrypts a stored value as values are written now, without parsing its bytes. Returns {@code
-   * stored} itself if it is that already, or if it is plaintext and plaintext is written.
+   * Opens a stored value without parsing its bytes, and returns what encrypts it as values are
+   * written now. That returns {@code stored} itself if it is encrypted so already, or if it is
+   * plaintext and plaintext is written.
    */
-  byte[] reencrypt(byte[] stored, StoredForm form) {
+  Supplier<byte[]> reencryption(byte[] stored, StoredForm form) {
     if (isPlaintext(stored, form)) {
-      return writesPlaintext ? stored : replacePlaintext(convert(stored, form), form);
+      return writesPlaintext ? () -> stored : replacement(convert(stored, form), form);
     }
     byte[] ciphertext = ciphertext(stored, form);
     Opened opened = open(ciphertext);
     return opened.context == contexts.get(0)
             && !opened.context.keys().ids().needsReencryption(ciphertext)
-        ? stored
-        : form.encode(encrypt(opened.bytes));
+        ? () -> stored
+        : replacement(opened.bytes, form);
   }
 
   /**
@@ -249,13 +250,15 @@ public record ValueCipher<T>(
         : asPlaintext(open(ciphertext(stored, form)).bytes, form);
   }
 
-  /** Nothing else will remain of the plaintext, so its replacement is opened and compared. */
-  private byte[] replacePlaintext(byte[] bytes, StoredForm form) {
-    byte[] replacement = form.encode(encrypt(bytes));
-    if (!Arrays.equals(open(ciphertext(replacement, form)).bytes, bytes)) {
-      throw new IllegalStateException("The ciphertext of %s does not read back".formatted(name));
-    }
-    return replacement;
+  /** Nothing else will remain of the value, so its replacement is opened and compared. */
+  private Supplier<byte[]> replacement(byte[] bytes, StoredForm form) {
+    return () -> {
+      byte[] replacement = form.encode(encrypt(bytes));
+      if (!Arrays.equals(open(ciphertext(replacement, form)).bytes, bytes)) {
+        throw new IllegalStateException("The ciphertext of %s does not read back".formatted(name));
+      }
+      return replacement;
+    };
   }
 
   /** Whether a stored value is a ciphertext that names a key which decrypts. */

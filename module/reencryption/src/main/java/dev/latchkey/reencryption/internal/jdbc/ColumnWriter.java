@@ -1,17 +1,23 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
 import dev.latchkey.reencryption.internal.jdbc.Update.Outcome;
 import dev.latchkey.sql.internal.catalog.Storage;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,24 +38,48 @@ public final class ColumnWriter<I> {
   private static final int MOST_DIVISIONS = 27;
 
   private final Column<I> column;
-  private final LaterColumns<I> later;
   private @Nullable Storage storage;
   private @Nullable Boolean takesNull;
   private int divisions;
 
+  /**
+   * What the update of a row stores in later columns.
+   *
+   * @param committed runs if the update has replaced all of them; otherwise it has replaced none
+   */
+  public record Joint<I>(List<Write<I>> later, Runnable committed) {}
+
   public ColumnWriter(Column<I> column) {
-    this(column, List.of());
-  }
-
-  /** Creates a writer that also writes other columns of the same rows, as far as it can. */
-  public ColumnWriter(Column<I> column, List<LaterColumn<I>> later) {
     this.column = column;
-    this.later = new LaterColumns<>(column, later);
   }
 
-  /** How many changes a batch should have at most. */
-  public int mostChanges() {
-    return later.mostRows();
+  private Storage storage() {
+    if (storage == null) {
+      storage = column.query("written", connection -> column.entry(connection).storage());
+    }
+    return storage;
+  }
+
+  /** Whether the database can compare and write this column and others in a batch. */
+  public boolean leads() {
+    return column.query("written", it -> Dialects.of(it).comparesInUpdates())
+        && storage().allowsBatches();
+  }
+
+  /** Whether the updates for these changes may include later columns. */
+  public boolean joins(List<Change<I>> changes) {
+    return storage().allowsBatches()
+        && changes.stream().noneMatch(each -> each.row().source() instanceof Values.Printed);
+  }
+
+  /** Returns a value for the update of an earlier column; null if it needs an update of its own. */
+  public @Nullable Write<I> joinable(StoredRow<I> row, byte[] bytes) {
+    Object value = column.encoding().encode(bytes);
+    return storage().allowsBatches()
+            && !(row.source() instanceof Values.Printed)
+            && storage().refusal(Values.length(value)) == null
+        ? new Write<>(column, row, value)
+        : null;
   }
 
   /**
@@ -61,34 +91,30 @@ public final class ColumnWriter<I> {
    * @throws CancellationException if the thread is interrupted while a row is locked
    */
   public int replace(List<Change<I>> changes, BiConsumer<I, String> failed) {
-    if (changes.isEmpty()) {
-      return 0;
-    }
-    if (storage == null) {
-      storage = column.query("written", connection -> column.entry(connection).storage());
-    }
+    return replace(
+        changes, Collections.nCopies(changes.size(), new Joint<>(List.of(), () -> {})), failed);
+  }
+
+  /** The same with later columns, which a row leaves out if it fails with them. */
+  public int replace(List<Change<I>> changes, List<Joint<I>> joints, BiConsumer<I, String> failed) {
     List<Write<I>> writes = new ArrayList<>(changes.size());
-    for (Change<I> change : changes) {
+    IdentityHashMap<Write<I>, Runnable> listeners = new IdentityHashMap<>();
+    for (int i = 0; i < changes.size(); i++) {
+      Change<I> change = changes.get(i);
       Object value = change.bytes() == null ? null : column.encoding().encode(change.bytes());
-      String refusal = value == null ? refusalOfNull() : storage.refusal(Values.length(value));
+      String refusal = value == null ? refusalOfNull() : storage().refusal(Values.length(value));
       if (refusal == null) {
-        writes.add(new Write<>(column, change.row(), value));
+        Write<I> write = new Write<>(column, change.row(), value, joints.get(i).later());
+        writes.add(write);
+        listeners.put(write, joints.get(i).committed());
       } else {
         failed.accept(change.row().id(), refusal);
       }
     }
-    if (!storage.allowsBatches()) {
-      return writeEach(writes, failed);
-    }
-    int replaced = 0;
-    int next = 0;
-    while (next < writes.size()) {
-      List<Write<I>> some = later.addToFirst(writes.subList(next, writes.size()));
-      divisions = 0;
-      replaced += writeTogether(some, failed);
-      next += some.size();
-    }
-    return replaced;
+    divisions = 0;
+    return writes.isEmpty() || storage().allowsBatches()
+        ? writeTogether(writes, it -> requireNonNull(listeners.get(it)).run(), failed)
+        : writeEach(writes, failed);
   }
 
   private @Nullable String refusalOfNull() {
@@ -104,7 +130,8 @@ public final class ColumnWriter<I> {
    * Writes rows with their later columns. Any of those columns may be why a row is not replaced, so
    * such a row is written again without them, and only that outcome counts.
    */
-  private int writeTogether(List<Write<I>> writes, BiConsumer<I, String> failed) {
+  private int writeTogether(
+      List<Write<I>> writes, Consumer<Write<I>> committed, BiConsumer<I, String> failed) {
     if (divisions > MOST_DIVISIONS || writes.stream().allMatch(each -> each.later().isEmpty())) {
       return write(withoutLater(writes), failed);
     }
@@ -114,14 +141,16 @@ public final class ColumnWriter<I> {
     } catch (SQLException ex) {
       int half = writes.size() / 2;
       if (half > 0 && ex instanceof RowErrors.Conflict) { // a half would wait with locks again
-        return writes.stream().mapToInt(each -> writeTogether(List.of(each), failed)).sum();
+        return writes.stream()
+            .mapToInt(each -> writeTogether(List.of(each), committed, failed))
+            .sum();
       }
       if (half == 0 || !(ex instanceof RowErrors.Refusal)) {
         return write(withoutLater(writes), failed);
       }
       divisions++;
-      return writeTogether(writes.subList(0, half), failed)
-          + writeTogether(writes.subList(half, writes.size()), failed);
+      return writeTogether(writes.subList(0, half), committed, failed)
+          + writeTogether(writes.subList(half, writes.size()), committed, failed);
     }
     List<Write<I>> good = new ArrayList<>();
     List<Write<I>> others = new ArrayList<>();
@@ -129,9 +158,9 @@ public final class ColumnWriter<I> {
       (outcomes.get(i) == Outcome.REPLACED ? good : others).add(writes.get(i));
     }
     if (outcomes.stream().anyMatch(Outcome::rollsBack)) {
-      return writeTogether(good, failed) + writeEach(withoutLater(others), failed);
+      return writeTogether(good, committed, failed) + writeEach(withoutLater(others), failed);
     }
-    later.committed(good);
+    good.forEach(committed);
     return good.size() + writeEach(withoutLater(others), failed);
   }
 

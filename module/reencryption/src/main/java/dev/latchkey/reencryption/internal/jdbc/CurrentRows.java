@@ -21,12 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connection) {
 
-  /** Some databases accept no more values in a list. */
-  private static final int PARAMETERS = 1000;
-
-  /** Long chains of {@code or} are slow to plan. */
-  static final int COMPOSITE_IDS = 100;
-
   /**
    * @param isPadded whether the column fills text with spaces
    * @param later the further columns, by name
@@ -85,7 +79,7 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
       throws SQLException {
     JdbcColumnSql<I> sql = column.sql();
     String[] names = later.stream().map(each -> each.sql().column()).toArray(String[]::new);
-    int step = sql.id().count() == 1 ? PARAMETERS : COMPOSITE_IDS;
+    int step = sql.id().mostInAQuery();
     List<List<Current>> rows = new ArrayList<>(ids.size());
     for (int from = 0; from < ids.size(); from += step) {
       List<List<?>> part = ids.subList(from, Math.min(ids.size(), from + step));

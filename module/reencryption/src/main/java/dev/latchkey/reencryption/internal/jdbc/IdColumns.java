@@ -104,6 +104,11 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
     return next;
   }
 
+  /** Some databases accept no more values in a list, and long chains of {@code or} plan slowly. */
+  public int mostInAQuery() {
+    return count() == 1 ? 1000 : 100;
+  }
+
   int count() {
     return types.size();
   }

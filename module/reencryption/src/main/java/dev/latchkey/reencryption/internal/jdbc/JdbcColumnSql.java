@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param more further columns to read
  * @param others columns that are counted as well, of which this may be a view
  * @param otherSources columns from which it is computed in other rows
+ * @param companions columns whose rows are read as well, also where this one is null
  */
 public record JdbcColumnSql<I>(
     String table,
@@ -32,7 +33,8 @@ public record JdbcColumnSql<I>(
     String source,
     List<String> more,
     List<Other> others,
-    List<String> otherSources) {
+    List<String> otherSources,
+    List<JdbcColumnSql<?>> companions) {
 
   record Other(String table, String column) {}
 
@@ -49,7 +51,8 @@ public record JdbcColumnSql<I>(
     require(TABLE, "table", table);
     requireNames(id);
     require(COLUMN, "column", column);
-    return new JdbcColumnSql<>(table, id, id, column, column, List.of(), List.of(), List.of());
+    return new JdbcColumnSql<>(
+        table, id, id, column, column, List.of(), List.of(), List.of(), List.of());
   }
 
   public JdbcColumnSql<I> with(String... columns) {
@@ -57,28 +60,37 @@ public record JdbcColumnSql<I>(
       require(COLUMN, "column", each);
     }
     return new JdbcColumnSql<>(
-        table, id, declared, column, source, List.of(columns), others, otherSources);
+        table, id, declared, column, source, List.of(columns), others, otherSources, companions);
   }
 
   public JdbcColumnSql<I> computedFrom(String other) {
     require(COLUMN, "column", other);
-    return new JdbcColumnSql<>(table, id, declared, column, other, more, others, otherSources);
+    return new JdbcColumnSql<>(
+        table, id, declared, column, other, more, others, otherSources, companions);
   }
 
   public JdbcColumnSql<I> unlessComputedFrom(String other) {
     require(COLUMN, "column", other);
     List<String> all = new ArrayList<>(otherSources);
     all.add(other);
-    return new JdbcColumnSql<>(table, id, declared, column, source, more, others, List.copyOf(all));
+    return new JdbcColumnSql<>(
+        table, id, declared, column, source, more, others, List.copyOf(all), companions);
   }
 
   public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
     requireNames(other);
-    return new JdbcColumnSql<>(table, other, other, column, source, more, others, otherSources);
+    return new JdbcColumnSql<>(
+        table, other, other, column, source, more, others, otherSources, companions);
   }
 
-  <J> JdbcColumnSql<J> foundBy(IdColumns<J> key) {
-    return new JdbcColumnSql<>(table, key, declared, column, source, more, others, otherSources);
+  JdbcColumnSql<I> along(List<JdbcColumnSql<?>> columns) {
+    return new JdbcColumnSql<>(
+        table, id, declared, column, source, more, others, otherSources, columns);
+  }
+
+  public <J> JdbcColumnSql<J> foundBy(IdColumns<J> key) {
+    return new JdbcColumnSql<>(
+        table, key, declared, column, source, more, others, otherSources, companions);
   }
 
   /** Whether rows are found by an {@link IndexedKey} instead of their declared ID. */
@@ -92,7 +104,7 @@ public record JdbcColumnSql<I>(
     List<Other> all = new ArrayList<>(others);
     all.add(new Other(otherTable, otherColumn));
     return new JdbcColumnSql<>(
-        table, id, declared, column, source, more, List.copyOf(all), otherSources);
+        table, id, declared, column, source, more, List.copyOf(all), otherSources, companions);
   }
 
   /**
@@ -100,7 +112,15 @@ public record JdbcColumnSql<I>(
    */
   JdbcColumnSql<I> withHistory() {
     return new JdbcColumnSql<>(
-        table + Syntax.HISTORY, id, declared, column, source, more, others, otherSources);
+        table + Syntax.HISTORY,
+        id,
+        declared,
+        column,
+        source,
+        more,
+        others,
+        otherSources,
+        companions);
   }
 
   /** The table, whether its history is read or not. */
@@ -112,7 +132,7 @@ public record JdbcColumnSql<I>(
   JdbcColumnSql<I> in(String otherTable) {
     require(TABLE, "table", otherTable);
     return new JdbcColumnSql<>(
-        otherTable, id, declared, column, source, more, others, otherSources);
+        otherTable, id, declared, column, source, more, others, otherSources, companions);
   }
 
   private static void requireNames(IdColumns<?> id) {
@@ -146,9 +166,22 @@ public record JdbcColumnSql<I>(
   public String hasValue() {
     String unclaimed =
         otherSources.stream().map(each -> " and " + each + " is null").collect(joining());
-    return isComputed()
-        ? "(%s is not null or %s is not null%s)".formatted(source, column, unclaimed)
-        : column + " is not null";
+    String own =
+        isComputed()
+            ? "(%s is not null or %s is not null%s)".formatted(source, column, unclaimed)
+            : column + " is not null";
+    return companions.isEmpty()
+        ? own
+        : companions.stream()
+            .map(it -> " or " + it.hasValue())
+            .collect(joining("", "(" + own, ")"));
+  }
+
+  /** The columns for which a page needs room. */
+  List<String> measured() {
+    List<String> columns = selected();
+    companions.forEach(each -> columns.addAll(each.selected()));
+    return columns.stream().distinct().toList();
   }
 
   /** The columns that a page selects after the ID. */
@@ -159,10 +192,6 @@ public record JdbcColumnSql<I>(
       columns.add(source);
     }
     return columns;
-  }
-
-  int sourceIndex() {
-    return indexOf(source);
   }
 
   int indexOf(String name) {
@@ -195,11 +224,6 @@ public record JdbcColumnSql<I>(
     all.addAll(conditions);
     return "%s order by %s %s"
         .formatted(select(what, all), String.join(", ", order), syntax.limit(size));
-  }
-
-  /** Selects the columns of a page, also of rows without a value. */
-  String select(List<String> conditions) {
-    return select(pageColumns(), conditions);
   }
 
   String select(String what, List<String> conditions) {
@@ -334,21 +358,12 @@ public record JdbcColumnSql<I>(
     return "select 1 from %s where %s".formatted(table, hasValue());
   }
 
-  String count() {
-    return countWhere(hasValue());
-  }
-
   String countWithoutId() {
     return countWhere(id.missing() + " and " + hasValue());
   }
 
   String countWithId() {
     return countWhere(id.equal() + " and " + hasValue());
-  }
-
-  /** Counts the ciphertexts from one (inclusive) to another (exclusive). */
-  String countBetween() {
-    return countWhere("%s >= ? and %s < ?".formatted(column, column));
   }
 
   String countWhere(String condition) {

@@ -13,8 +13,10 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -46,6 +48,16 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private @Nullable String rowSize;
   private int rowsToTry;
   private BooleanSupplier isStopped = () -> false;
+  private Readers<I> readers;
+
+  /** Reads the current row of a result. */
+  interface Reader<I> {
+    StoredRow<I> read(I id) throws SQLException;
+  }
+
+  interface Readers<I> {
+    Reader<I> of(ResultSet result) throws SQLException;
+  }
 
   /** Reads the associated data of the current row. */
   @FunctionalInterface
@@ -81,12 +93,54 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this.rowsToTry = batch;
     this.associatedData = associatedData;
     this.filter = filter;
+    this.readers = result -> reader(column, column.sql(), result, associatedData);
   }
 
   /** Reads only the row with an ID. */
   public static <I> Pages<I> withId(Column<I> column, I id, AssociatedData associatedData) {
     IdColumns<I> ids = column.sql().id();
     return new Pages<>(column, null, 1, associatedData, Filter.of(ids.equal(), ids.values(id)));
+  }
+
+  /**
+   * Reads and reviews a few rows that a page has measured. The result has a row for each ID, which
+   * is {@linkplain StoredRow#isNull null} if the table has no such value.
+   */
+  public static <I> List<StoredRow<I>> withIds(Column<I> column, List<I> ids, AssociatedData data) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    IdColumns<I> id = column.sql().id();
+    Map<Object, StoredRow<I>> rows = new HashMap<>();
+    ids.forEach(each -> rows.put(IdColumns.key(id.values(each)), StoredRow.empty(each, null)));
+    List<?> values = ids.stream().flatMap(each -> id.values(each).stream()).toList();
+    Span span = Span.of(Filter.of("(" + id.anyOf(ids.size()) + ")", values), id.names());
+    Pages<I> pages = new Pages<>(column, /* after= */ null, ids.size(), data);
+    List<StoredRow<I>> found;
+    try {
+      found =
+          column
+              .route()
+              .read(
+                  connection -> {
+                    column.requirePrimary(connection);
+                    return pages.select(span, ids.size() + 1, Long.MAX_VALUE, connection);
+                  });
+    } catch (SQLException ex) {
+      throw column.failed("read", ex);
+    }
+    for (StoredRow<I> each : data.reviewed(column, found)) {
+      StoredRow<I> expected = rows.put(pages.key(each), each);
+      if (expected == null || !expected.isNull()) {
+        throw pages.sameIds();
+      }
+    }
+    return ids.stream().map(it -> requireNonNull(rows.get(IdColumns.key(id.values(it))))).toList();
+  }
+
+  Pages<I> reading(Readers<I> others) {
+    readers = others;
+    return this;
   }
 
   /** Throws a {@link CancellationException} instead of reading a page, once a condition holds. */
@@ -124,13 +178,13 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   }
 
   /** Reads the ID of one more row, with which the next page should begin. */
-  private List<StoredRow<I>> read(Connection connection) throws SQLException {
+  List<StoredRow<I>> read(Connection connection) throws SQLException {
     column.requirePrimary(connection);
     if (!started) {
       requireIds(connection);
       order = id.as(Dialects.of(connection).sortable(sql.name()));
       if (batch > FEW_ROWS) {
-        rowSize = RowSizes.expression(sql.table(), sql.selected(), connection);
+        rowSize = RowSizes.expression(sql.table(), sql.measured(), connection);
       }
       started = true;
     }
@@ -226,19 +280,11 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       IdColumns.set(statement, 1, both.parameters());
       try (ResultSet row = statement.executeQuery()) {
         int idIndex = sql.idIndex();
-        int index = sql.sourceIndex();
-        int type = sql.isComputed() ? row.getMetaData().getColumnType(index) : 0;
+        Reader<I> reader = readers.of(row);
         long bytes = 0;
         while (bytes < mostBytes && row.next()) {
           bytes += rows.isEmpty() ? 0 : rows.get(rows.size() - 1).size();
-          rows.add(
-              row(
-                  column,
-                  id.read(row, idIndex),
-                  row,
-                  column.encoding().read(row, sql.declared().count() + 1),
-                  sql.isComputed() ? Values.read(row, index, type) : null,
-                  associatedData));
+          rows.add(reader.read(id.read(row, idIndex)));
         }
       }
     }
@@ -255,7 +301,23 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
   }
 
-  static <I> StoredRow<I> row(
+  /** Reads a column from the result of a query, which may select further columns. */
+  static <I> Reader<I> reader(
+      Column<I> column, JdbcColumnSql<I> query, ResultSet result, @Nullable AssociatedData data)
+      throws SQLException {
+    boolean isComputed = column.sql().isComputed();
+    int index = query.indexOf(column.sql().column());
+    int sourceIndex = query.indexOf(column.sql().source());
+    int type = isComputed ? result.getMetaData().getColumnType(sourceIndex) : 0;
+    return id -> {
+      Object stored = column.encoding().read(result, index);
+      Object source = isComputed ? Values.read(result, sourceIndex, type) : null;
+      return row(
+          column, id, result, stored, source, stored == null && source == null ? null : data);
+    };
+  }
+
+  private static <I> StoredRow<I> row(
       Column<I> column,
       I rowId,
       ResultSet row,

@@ -36,9 +36,13 @@ final class RowSizes {
     try (PreparedStatement statement = connection.prepareStatement(query);
         ResultSet none = statement.executeQuery()) {
       ResultSetMetaData types = none.getMetaData();
+      int room = 2 * SHORT; // for all columns that are not measured
       for (int i = 1; i <= columns.size(); i++) {
         String size = syntax.size(columns.get(i - 1), BINARY.contains(types.getColumnType(i)));
-        if (size != null && (types.getPrecision(i) <= 0 || types.getPrecision(i) > SHORT)) {
+        int length = types.getPrecision(i);
+        if (length > 0 && length <= Math.min(SHORT, room)) {
+          room -= length;
+        } else if (size != null) {
           sizes.add("coalesce(%s, 0)".formatted(size));
         }
       }

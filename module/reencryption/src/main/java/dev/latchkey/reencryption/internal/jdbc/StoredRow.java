@@ -38,6 +38,16 @@ public record StoredRow<I>(
         /* failure= */ null);
   }
 
+  /** Creates a row without bytes of its own. */
+  static <I> StoredRow<I> empty(I id, @Nullable Object stored) {
+    return of(id, new byte[0], new byte[0], stored);
+  }
+
+  /** Whether the row has no value in the column, and none to compute it from. */
+  public boolean isNull() {
+    return stored == null && source == null;
+  }
+
   /** Returns this row as one that a run has to leave and report. */
   public StoredRow<I> failing(RuntimeException reason) {
     return new StoredRow<>(

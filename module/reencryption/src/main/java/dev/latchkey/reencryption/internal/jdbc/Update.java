@@ -9,11 +9,13 @@ import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -210,11 +212,17 @@ final class Update<I> implements AutoCloseable {
         .orElse(dialect.comparesAnyTypeAsText());
   }
 
-  /** Unlike a batch, one statement counts only the sum. */
+  /**
+   * Unlike a batch, one statement counts only the sum, so an overtaken row would roll back the
+   * others. With later columns, it returns its IDs instead. A rule on a view may refuse that, and
+   * each column is then written alone.
+   */
   private int[] compareAndSetAll(List<Write<I>> writes, ArrayUpdate arrays, List<Assigned> columns)
       throws SQLException {
+    boolean returnsIds = columns.size() > 1;
+    String statement = sql.updateAllIfUnchanged(dialect, arrays, columns);
     try (PreparedStatement update =
-        connection.prepareStatement(sql.updateAllIfUnchanged(dialect, arrays, columns))) {
+        connection.prepareStatement(returnsIds ? statement + " returning lk_id" : statement)) {
       int next = 1;
       Object[] ids = writes.stream().map(each -> each.row().id()).toArray();
       update.setArray(next++, connection.createArrayOf(arrays.idType(), ids));
@@ -231,10 +239,23 @@ final class Update<I> implements AutoCloseable {
           update.setArray(next++, bytes(arrays, parts.stream().map(each -> each.row().source())));
         }
       }
+      if (returnsIds) {
+        return countsOf(ids, update);
+      }
       int[] counts = new int[writes.size()];
       Arrays.fill(counts, update.executeUpdate() == counts.length ? 1 : Statement.SUCCESS_NO_INFO);
       return counts;
     }
+  }
+
+  private static int[] countsOf(Object[] ids, PreparedStatement update) throws SQLException {
+    Map<String, Integer> counts = new HashMap<>();
+    try (ResultSet row = update.executeQuery()) {
+      while (row.next()) {
+        counts.merge(row.getString(1), 1, Integer::sum);
+      }
+    }
+    return Arrays.stream(ids).mapToInt(id -> counts.getOrDefault(id.toString(), 0)).toArray();
   }
 
   private Array bytes(ArrayUpdate arrays, Stream<@Nullable Object> values) throws SQLException {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and compares values whose type is not declared, such as the source of a computed column.
  */
-final class Values {
+public final class Values {
 
   private Values() {}
 
@@ -32,7 +32,7 @@ final class Values {
   }
 
   /** Whether two values have the same bytes, although one may have been read as text. */
-  static boolean areSame(@Nullable Object one, @Nullable Object other) {
+  public static boolean areSame(@Nullable Object one, @Nullable Object other) {
     return !(one instanceof Printed || other instanceof Printed)
         && Arrays.equals(bytes(one), bytes(other));
   }

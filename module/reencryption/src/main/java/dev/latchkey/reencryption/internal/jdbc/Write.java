@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param later what the same statement stores in other columns of the row
  */
-record Write<I>(Column<I> column, StoredRow<I> row, @Nullable Object value, List<Write<I>> later) {
+public record Write<I>(
+    Column<I> column, StoredRow<I> row, @Nullable Object value, List<Write<I>> later) {
 
-  Write(Column<I> column, StoredRow<I> row, @Nullable Object value) {
+  public Write(Column<I> column, StoredRow<I> row, @Nullable Object value) {
     this(column, row, value, List.of());
   }
 

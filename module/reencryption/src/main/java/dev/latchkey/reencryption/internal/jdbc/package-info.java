@@ -1,10 +1,11 @@
 /**
- * Reads, counts and replaces the values of one column.
+ * Reads, counts and replaces the values of columns.
  *
  * <p>A <em>run</em> is one execution of a re-encryption or a decryption. A <em>pass</em> is the
- * part of a run that goes through one column. A pass reads the table in <em>pages</em>, and writes
- * in <em>batches</em>, each in a transaction of its own. A row is <em>overtaken</em> if the
- * application has changed its value since the pass read it. The pass then skips the row.
+ * part of a run that goes through a table, for one column or for several. A pass reads the table in
+ * <em>pages</em>, and writes in <em>batches</em>, each in a transaction of its own. A row is
+ * <em>overtaken</em> if the application has changed its value since the pass read it. The pass then
+ * skips the row.
  *
  * <h2>Writes</h2>
  *
@@ -26,33 +27,34 @@
  * written in one transaction for each row, because a batch could deadlock with a request that saves
  * a duplicate.
  *
- * <h2>One write for a row</h2>
+ * <h2>One pass for a table</h2>
  *
- * <p>When a pass writes a row on PostgreSQL, MariaDB or MySQL, the same update also sets the row's
- * <em>later columns</em>, whose own passes are still to come ({@link LaterColumns}). A batch has
- * fewer rows in return. The update requires all its columns to be unchanged, and each column is
- * read back. The later passes read every value again, write the values that were left out, and
- * report failed rows. The following values are left out, and get an update for each column:
- *
- * <ul>
- *   <li>The values of a row that is refused, locked or changed in the meantime.
- *   <li>Columns of different keysets, tables without a key, and the remaining columns after a pass
- *       has failed.
- *   <li>On MySQL and MariaDB: tables without transactions, unique columns, and a value whose unique
- *       index is not filled yet.
- *   <li>A {@code Reencryption} with {@code after}, {@code onProgress} or {@code startingAfter}, a
- *       call of {@code run}, and a run of {@code latchkey encrypt-column}.
- * </ul>
+ * <p>On PostgreSQL, MariaDB and MySQL, the pass of a job's first column also takes the <em>later
+ * columns</em> of the same table, keyset and tenant. {@link TablePages} reads them together, and
+ * one update sets all that change in a row. A batch has fewer rows in return. The update requires
+ * all its columns to be unchanged, and each column is read back. If a row is refused, locked or
+ * changed in the meantime, its first column is written alone, and its later columns are read again
+ * by ID in the same batch. On MySQL and MariaDB, a unique column always gets an update of its own.
  *
  * <p>Plaintext is encrypted only together with its correct blind index, or after that index. A row
  * that SQL changes during the run may count as failed, and the next run encrypts the row.
  *
- * <p>The later passes then normally find nothing to write, and only decrypt every value. Each of
- * them has its own query, since a query for all columns saves no measurable time.
+ * <p>A job's position stays in the first column, since earlier releases go column by column. The
+ * rows of a later column count as read once the position reaches that column. The later columns get
+ * a second pass from their first row if the first pass was resumed, or if the table has a trigger,
+ * which may change other rows. These columns keep a pass of their own:
+ *
+ * <ul>
+ *   <li>The columns of a table without a key or without transactions, and the remaining columns
+ *       after a pass has failed.
+ *   <li>A column that cannot be read or written, or whose re-encryptor changes its own result.
+ *   <li>A {@code Reencryption} with {@code after}, {@code onProgress} or {@code startingAfter}, a
+ *       call of {@code run}, and a run of {@code latchkey encrypt-column}.
+ * </ul>
  *
  * <h2>Memory</h2>
  *
- * <p>A page, a batch and the later values of a batch each end at about 2 MB. The drivers of
+ * <p>A page with all its columns ends at about 2 MB, and so does a batch. The drivers of
  * PostgreSQL, MariaDB and MySQL hold a whole result in memory, so the database measures the rows
  * before they are read ({@link RowSizes}), unless their columns are declared to be short. With a
  * driver that streams its results, a page stops reading when it is full.
@@ -62,8 +64,8 @@
  * <p>Each ciphertext begins with the ID of its key, so PostgreSQL, MariaDB, MySQL and H2 count the
  * rows without sending them ({@link PrefixCounter}). Only the values of a text column that are not
  * in the expected encoding, such as plaintext, are fetched. If the database cancels a count, {@link
- * Ranges} counts the table in ranges of its IDs. Each column has a query of its own, since
- * examining the values costs more than reading the rows.
+ * Ranges} counts the table in ranges of its IDs. The columns of a table share one statement ({@link
+ * TableCounter}).
  *
  * <p>With declared tenants, a count fails in these cases, because rows could be missed:
  *
