@@ -4,10 +4,11 @@ set search_path = model;
 
 create table customer (id bigint primary key, email text, email_index bytea);
 create table invoice (id bigint primary key, holder text, iban bytea, note text);
-create table member (id bigint primary key, email text, email_index bytea, email_index_next bytea);
+create table member (id bigint primary key, email text, email_index bytea, email_index_next bytea,
+  alias text, alias_index bytea);
 create unique index on member (email_index) where email_index is not null;
 create unique index on member (email_index_next) where email_index_next is not null;
-create table guest (id bigint primary key, email text, email_index bytea);
+create table guest (id bigint primary key, email text, email_index bytea, alias text, alias_index bytea);
 create unique index on guest (email_index) where email_index is not null;
 create table backup (number int, name text, generation bigint, document bytea, created_at timestamptz);
 

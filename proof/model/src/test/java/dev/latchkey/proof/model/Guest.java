@@ -15,10 +15,15 @@ class Guest {
   @Encrypted(value = Column.VALUES, index = @BlindIndex(keyset = Column.INDEXES))
   @Nullable String email;
 
+  /** Its index leads the pass of a run, which also writes the unique index. */
+  @Encrypted(value = Column.VALUES, index = @BlindIndex(keyset = Column.INDEXES))
+  @Nullable String alias;
+
   Guest() {}
 
   Guest(long id, String email) {
     this.id = id;
     this.email = email;
+    this.alias = id % 3 == 0 ? null : "Alias " + id;
   }
 }

@@ -17,10 +17,15 @@ class Member {
       index = @BlindIndex(keyset = Column.INDEXES, nextColumn = "email_index_next"))
   @Nullable String email;
 
+  /** Its index leads the pass of a run, which also writes the unique index. */
+  @Encrypted(value = Column.VALUES, index = @BlindIndex(keyset = Column.INDEXES))
+  @Nullable String alias;
+
   Member() {}
 
   Member(long id, String email) {
     this.id = id;
     this.email = email;
+    this.alias = id % 3 == 0 ? null : "Alias " + id;
   }
 }

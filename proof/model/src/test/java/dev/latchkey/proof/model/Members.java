@@ -64,9 +64,15 @@ final class Members {
                   if (accepts(instance, email)) {
                     throw new AssertionError(subject + " stores a duplicate of " + row);
                   }
-                  assertThat(search(instance, email))
+                  assertThat(search(instance, "email", email))
                       .as("%s searches for %s", subject, row)
                       .containsExactly(id);
+                  String alias = new Member(id, email).alias;
+                  if (alias != null) {
+                    assertThat(search(instance, "alias", alias))
+                        .as("%s searches for the alias of %s", subject, row)
+                        .containsExactly(id);
+                  }
                 }
               }
             });
@@ -82,15 +88,16 @@ final class Members {
     }
   }
 
-  private static List<Long> search(Instance instance, String email) {
+  private static List<Long> search(Instance instance, String attribute, String value) {
     return instance
         .sessions()
         .fromTransaction(
             session ->
                 session
                     .createSelectionQuery(
-                        "select m.id from Member m where m.email = :email", Long.class)
-                    .setParameter("email", email)
+                        "select m.id from Member m where m.%s = :value".formatted(attribute),
+                        Long.class)
+                    .setParameter("value", value)
                     .list());
   }
 }
