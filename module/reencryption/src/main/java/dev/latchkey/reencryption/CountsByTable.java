@@ -76,7 +76,7 @@ final class CountsByTable implements SharedCount {
   private static boolean shareRows(Reencryption<?> one, Reencryption<?> other) {
     try {
       return one.equals(other) || source(one).hasRowsOf(source(other));
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       return false; // the tenants are unknown, which the count of each column reports
     }
   }
@@ -110,7 +110,7 @@ final class CountsByTable implements SharedCount {
     try {
       return source.columns().stream().anyMatch(it -> it.route().equals(row.column().route()))
           && row.remains().getAsBoolean();
-    } catch (RuntimeException ex) {
+    } catch (Exception ex) {
       return false; // the search that follows reports the cause
     }
   }
