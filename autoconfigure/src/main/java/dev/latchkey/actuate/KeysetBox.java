@@ -14,6 +14,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -277,7 +278,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     }
     Rows rows = RunText.rows(run);
     Long remaining = run.complete() ? null : rows.remaining();
-    boolean isHalted = notes.run().isPaused() || run.problem() != null;
+    boolean isHalted =
+        notes.run().isPaused() || notes.run().awaitsInstance() || run.problem() != null;
     Duration left =
         isHalted || remaining == null || remaining == 0 || rows.perSecond() == 0
             ? null
@@ -287,7 +289,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             ? 0
             : remaining == 0 ? 1 : (double) rows.read() / (rows.read() + remaining);
     return Markup.of(
-        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s%s</div>%s",
+        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s%s</div>%s%s",
         title,
         state(run),
         rows.read(),
@@ -302,6 +304,11 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         run.complete()
             ? Markup.NONE
             : TimeLine.share(isHalted ? "halted" : "active", share, 1, left),
+        notes.run().awaitsInstance()
+            ? Markup.of(
+                "<p>%s<br>%s</p>",
+                RunState.NO_WORKER.toString(), text.request(name, notes.run().resumption()))
+            : Markup.NONE,
         run.triggers().isEmpty()
             ? Markup.NONE
             : Markup.of(
@@ -312,6 +319,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   private String state(Reencryption run) {
     if (run.complete()) {
       return run.failed() > 0 ? "ended with failed rows, " : "done, ";
+    }
+    if (notes.run().awaitsInstance()) {
+      return "waiting for an instance, ";
     }
     return notes.run().isPaused() ? "paused, " : "";
   }

@@ -46,6 +46,18 @@ class RunPageTests {
     assertThat(page.contains("<animate")).isEqualTo(!isHalted);
   }
 
+  @Test
+  void promisesNoTimeAndShowsTheCommandWhenTheRunHasLostItsWorker() {
+    Keyset keyset = keyset(run("host/1", null, 1000), 0, 1000);
+
+    assertThat(page(keyset, 1, Phase.OPEN, Claim.ELSEWHERE))
+        .contains("about 1m left")
+        .doesNotContain("No instance", "reencrypt");
+    assertThat(page(keyset, 1, Phase.OPEN, Claim.EXPIRED))
+        .containsSubsequence("waiting for an instance", "No instance is working", "reencrypt")
+        .doesNotContain("about 1m left", "<animate");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "1000, 90, 0, Rows not counted since the run",

@@ -21,6 +21,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,7 +141,7 @@ final class StatusText {
   private void progress(String name, Keyset keyset) {
     Reencryption run = keyset.reencryption();
     if (run != null && !run.complete() && !run.outdated()) {
-      line(name + ": " + RunText.line(run, operations.notes(name).run()));
+      run(name + ": ", name, run);
     }
     if (keyset.next().blockedBy() != null
         && keyset.next().at() != null
@@ -166,13 +167,24 @@ final class StatusText {
     }
     Reencryption run = keyset.reencryption();
     if (run != null) {
-      line(
-          "  Last run, started %s%s, requested by %s: %s"
+      run(
+          "  Last run, started %s%s, requested by %s: "
               .formatted(
                   TimeText.of(run.startedAt()),
                   run.key() == null ? "" : " with key " + run.key(),
-                  run.by(),
-                  RunText.line(run, operations.notes(name).run())));
+                  run.by()),
+          name,
+          run);
+    }
+  }
+
+  private void run(String title, String name, Reencryption run) {
+    RunState state = operations.notes(name).run();
+    line(title + RunText.line(run, state));
+    String command = "Run: " + page.commands().request(name, state.resumption());
+    if (state.awaitsInstance() && text.indexOf(command + "\n") < 0) {
+      line(Batch.INDENT + "Do: " + RunState.NO_WORKER);
+      line(Batch.INDENT + command);
     }
   }
 

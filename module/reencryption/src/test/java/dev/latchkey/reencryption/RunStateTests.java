@@ -46,7 +46,7 @@ class RunStateTests {
     Objects.requireNonNull(job).leave();
   }
 
-  /** The answers are U (under way), P (proceeds) and A (advances). */
+  /** The answers are U (under way), P (proceeds), A (advances) and W (awaits an instance). */
   @ParameterizedTest(name = "{0}, {1}, {2}")
   @CsvSource(
       delimiter = '|',
@@ -59,26 +59,26 @@ class RunStateTests {
           ENDED          | NONE      | decrypt   |     |                         | Decryption complete: FIGURES
           ENDED          | NONE      | outdated  |     |                         | Re-encryption outdated: FIGURES
           ENDED          | NONE      | outdated automatic | PA |                 | Re-encryption outdated: FIGURES
-          ENDED          | NONE      | skipped   |     | reencryption-incomplete | Re-encryption on other/1: FIGURES; cans wait for an instance that declares this data
+          ENDED          | NONE      | skipped   |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES; cans wait for an instance that declares this data
           PAUSED         | NONE      |           |     | reencryption-paused     | Re-encryption paused: FIGURES, 900 remaining
           PAUSED         | NONE      | outdated automatic | | reencryption-paused | Re-encryption paused: FIGURES, 900 remaining
           PAUSED         | NONE      | decrypt   |     | reencryption-paused     | Decryption paused: FIGURES, 900 remaining
           INTERRUPTED    | HERE      |           | U   | reencryption-incomplete | Re-encryption on HERE
           INTERRUPTED    | ELSEWHERE |           |     | reencryption-incomplete | Re-encryption on other/1: FIGURES, 900 remaining; disk full
-          INTERRUPTED    | EXPIRED   | automatic |     | reencryption-incomplete | Re-encryption on other/1: FIGURES, 900 remaining; disk full
+          INTERRUPTED    | EXPIRED   | automatic |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
           INTERRUPTED    | NONE      |           |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
           INTERRUPTED    | ELSEWHERE | decrypt   |     | reencryption-incomplete | Decryption on other/1: FIGURES, 900 remaining; disk full
           BETWEEN_PASSES | NONE      | early     | UPA | writes-paused           | Re-encryption waiting for an instance: FIGURES, 900 remaining; another instance may use the old key
-          BETWEEN_PASSES | NONE      |           | UPA |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining, about 46s left
+          BETWEEN_PASSES | NONE      |           | UPAW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
           OPEN           | HERE      |           | UPA |                         | Re-encryption on HERE
           OPEN           | HERE      | decrypt   | U   |                         | Decryption on HERE
           OPEN           | ELSEWHERE |           | UPA |                         | Re-encryption on other/1: FIGURES, 900 remaining, about 46s left
           OPEN           | ELSEWHERE | outdated  | UPA |                         | Re-encryption on other/1: FIGURES, 900 remaining, about 46s left
           OPEN           | ELSEWHERE | decrypt   | U   |                         | Decryption on other/1: FIGURES, 900 remaining, about 46s left
-          OPEN           | EXPIRED   |           | UP  |                         | Re-encryption on other/1: FIGURES, 900 remaining, about 46s left
-          OPEN           | EXPIRED   | decrypt   | U   |                         | Decryption on other/1: FIGURES, 900 remaining, about 46s left
-          OPEN           | NONE      |           | UP  |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining, about 46s left
-          OPEN           | NONE      | decrypt   | U   |                         | Decryption waiting for an instance: FIGURES, 900 remaining, about 46s left
+          OPEN           | EXPIRED   |           | UPW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
+          OPEN           | EXPIRED   | decrypt   | UW  |                         | Decryption waiting for an instance: FIGURES, 900 remaining
+          OPEN           | NONE      |           | UPW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
+          OPEN           | NONE      | decrypt   | UW  |                         | Decryption waiting for an instance: FIGURES, 900 remaining
           """)
   void givesOneAnswerForEachState(
       String phase,
@@ -98,7 +98,8 @@ class RunStateTests {
     assertThat(
             (state.isUnderWay() ? "U" : "")
                 + (state.proceeds() ? "P" : "")
-                + (state.advances() ? "A" : ""))
+                + (state.advances() ? "A" : "")
+                + (state.awaitsInstance() ? "W" : ""))
         .isEqualTo(orEmpty(answers));
     assertThat(state.decrypted()).isEqualTo(given.contains("decrypt") ? List.of(JARS) : List.of());
     assertThat(

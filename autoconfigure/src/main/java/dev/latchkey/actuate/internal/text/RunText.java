@@ -85,7 +85,7 @@ public final class RunText {
     Long remaining = rows.remaining();
     return figures
         + (remaining == null ? "" : ", %s remaining".formatted(remaining))
-        + (remaining == null || rows.perSecond() == 0
+        + (remaining == null || rows.perSecond() == 0 || !state.hasWorker()
             ? ""
             : ", about %s left"
                 .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))))
@@ -103,6 +103,6 @@ public final class RunText {
     if (state.isPaused()) {
       return "paused";
     }
-    return run.instance() == null ? "waiting for an instance" : "on " + run.instance();
+    return state.hasWorker() ? "on " + run.instance() : "waiting for an instance";
   }
 }

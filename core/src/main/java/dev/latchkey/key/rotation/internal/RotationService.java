@@ -17,6 +17,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -324,22 +325,22 @@ public final class RotationService implements RotationStatus, ProblemSource {
    * A problem that only needs a re-encryption says to wait while one proceeds without a request.
    */
   public Problem unlessRunProceeds(Problem problem) {
-    Optional<KeysetData> data =
+    RunState run =
         Optional.ofNullable(problem.name())
             .flatMap(this::owned)
             .filter(this::exists)
-            .map(KeysetOwner::data);
+            .map(it -> it.data().runs().state())
+            .orElse(RunState.NONE);
     if (UnguardedRows.areReportedBy(problem)) {
-      return data.filter(it -> it.runs().state().advances()).isPresent()
-          ? UnguardedRows.duringRun(problem)
-          : problem;
+      return run.advances() ? UnguardedRows.duringRun(problem) : problem;
     }
-    boolean waits =
-        problem.remedy().text().isEmpty()
-            && problem.remedy().requests().equals(List.of(Request.reencrypt()))
-            && data.filter(it -> it.runs().state().proceeds()).isPresent();
-    if (!waits) {
+    if (!run.proceeds()
+        || !problem.remedy().text().isEmpty()
+        || !problem.remedy().requests().equals(List.of(Request.reencrypt()))) {
       return problem;
+    }
+    if (run.awaitsInstance()) {
+      return problem.with(problem.remedy().withText(none -> RunState.NO_WORKER));
     }
     Remedy wait =
         Remedy.waitFor(Text.of("Latchkey processes these rows now, on a running instance."));

@@ -185,6 +185,31 @@ class RunActionsIntegrationTests {
   }
 
   @Test
+  void saysThatNoInstanceWorksAndNamesTheSilentWorkerWhenItsReportsHaveEnded() {
+    mode = "accept";
+    schema.execute(
+        "drop index account_email_index_idx",
+        "insert into account select n, n || '@x' from generate_series(1, 1200) n");
+    String command = "--latchkey.action=reencrypt --latchkey.keyset=customers";
+    serve(
+        it -> {
+          it.keyset("customers").perform(KeyAction.REENCRYPT, null, false, "alice", 1L);
+          await().until(() -> it.keyset("customers").status().reencryption().read() > 0);
+          synchronized (it.keyset("customers").data().runs()) { // holds back its reports
+            clock.advance(Duration.ofMinutes(5));
+
+            assertThat(act(4, "action=status"))
+                .contains("waiting for an instance", "No instance is working on the run", command)
+                .doesNotContain("Wait:", ", about ");
+            assertThat(act(0, "action=pause"))
+                .contains(
+                    "Its worker %s has stopped reporting".formatted(InstanceName.get()),
+                    "Only stopping that process is certain");
+          }
+        });
+  }
+
+  @Test
   void ignoresAnInheritedRateOnlyAfterACompromise() {
     serve(it -> {});
     act(0, "action=reencrypt all-keysets=true rate=1");

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
@@ -83,7 +84,11 @@ public final class CompromisedKeys {
     if (!data.isReencrypted() || needsOwnCode) {
       return ending(used, found.act("Re-encrypt %s with your own code first.", what));
     }
-    return data.runs().state().proceeds()
+    RunState state = data.runs().state();
+    if (state.proceeds() && state.awaitsInstance()) {
+      return found.with(Remedy.act(RunState.NO_WORKER)).send(state.resumption());
+    }
+    return state.proceeds()
         ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", what)
         : found
             .act(

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,10 @@ public record RunState(
   /** The state of a keyset that has had no run, and needs none. */
   public static final RunState NONE =
       new RunState(Phase.NONE, Claim.NONE, false, List.of(), null, null);
+
+  /** The advice for a run that {@link #awaitsInstance}. Its {@link #resumption} follows. */
+  public static final Text NO_WORKER =
+      Text.of("No instance is working on the run. Start an instance, or resume the run yourself.");
 
   /** A run is in the first of these phases that applies. */
   public enum Phase {
@@ -76,6 +81,14 @@ public record RunState(
   /** Whether a re-encryption {@link #proceeds}, and is not abandoned. */
   public boolean advances() {
     return proceeds() && !isAbandoned();
+  }
+
+  /**
+   * Whether the run could continue now, but no instance works on it. That is not a warning, since
+   * every deployment releases a claim briefly.
+   */
+  public boolean awaitsInstance() {
+    return isAbandoned() || (phase == Phase.BETWEEN_PASSES && isDue && !hasWorker());
   }
 
   /** The request that resumes the run. */

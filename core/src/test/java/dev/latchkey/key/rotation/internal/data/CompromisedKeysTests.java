@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.rotation.internal.data.RunState.Claim;
+import dev.latchkey.key.rotation.internal.data.RunState.Phase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,17 @@ class CompromisedKeysTests {
 
     assertThat(problem()).contains("Latchkey re-encrypts the data now");
     assertThat(data.runs().isAutomatic()).isTrue();
+  }
+
+  @Test
+  void asksToResumeTheRunWhenItHasLostItsWorker() {
+    compromise();
+    data.reencryptWith(orders.job);
+    orders.job.state = new RunState(Phase.OPEN, Claim.EXPIRED, false, List.of(), null, null);
+
+    assertThat(problem())
+        .contains("No instance is working", "\"reencrypt\"")
+        .doesNotContain("Wait");
   }
 
   @Test
