@@ -217,16 +217,19 @@ final class Action {
     RotationDescriptor status = operations.status(application, hidden.references());
     List<Problem> open = openProblems();
     if (name != null && arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
-      new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
+      new ProblemLog(logger).update(open);
     }
     List<String> facts = new UnderWay(rotation, context, clock().instant()).lines(name);
+    StatusText layout = statusText();
     String text =
-        statusText().of(status, name, open, facts, gaps.lines())
+        layout.of(status, name, open, facts, gaps.lines())
             + arguments.get(Option.PAGE).map(file -> savePage(file, status)).orElse("");
     return new Report(
-        open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
-        text,
-        name == null ? status : Objects.requireNonNull(operations.named(name)));
+            open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
+            text,
+            name == null ? status : Objects.requireNonNull(operations.named(name)))
+        .listingNotes(layout.notes())
+        .listingProblems(name == null ? List.of() : open);
   }
 
   /** An application without Vault may have no store to open. */
@@ -406,7 +409,12 @@ final class Action {
     Keyset keyset = (Keyset) Objects.requireNonNull(operations.named(name));
 
     Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
-    Report report = new Report(code, statusText().of(name, now, openProblems()), now);
+    StatusText layout = statusText();
+    List<Problem> open = openProblems();
+    Report report =
+        new Report(code, layout.of(name, now, open), now)
+            .listingNotes(layout.notes())
+            .listingProblems(open);
     return performed.action().equals(KeyAction.COMPROMISE.text())
         ? MasterKeyChange.beforeCompromise(owners().toList(), context.getEnvironment())
             .map(report::withNote)

@@ -304,16 +304,18 @@ final class Batch {
             request.keyAction() == KeyAction.DESTROY
                 ? null
                 : command(request.action(), request.name(), Option.COMPROMISED)));
-    paragraphs.add(
-        String.join("\n", layout.apply(problems.stream().filter(this::isUntold).toList()))
-            .stripTrailing());
+    List<Problem> untold = problems.stream().filter(this::isUntold).toList();
+    paragraphs.add(String.join("\n", layout.apply(untold)).stripTrailing());
     notes.addAll(lastNotes);
     paragraphs.addAll(notes);
     paragraphs.removeIf(String::isEmpty);
     return new Report(
-        codes.size() > 1 ? ExitCode.ATTENTION : codes.stream().findFirst().orElse(ExitCode.DONE),
-        String.join("\n\n", paragraphs),
-        new Body(keysets, left, notes));
+            codes.size() > 1
+                ? ExitCode.ATTENTION
+                : codes.stream().findFirst().orElse(ExitCode.DONE),
+            String.join("\n\n", paragraphs),
+            new Body(keysets, left, notes))
+        .listingProblems(untold);
   }
 
   private boolean isLeft(Result result) {

@@ -67,6 +67,14 @@ record PauseAll(
     return new Report(
         left.isEmpty() ? ExitCode.DONE : ExitCode.FAILED,
         String.join("\n", lines),
-        Map.of("keysets", paused, "left", left, "leftOut", others.leftOut(all.action())));
+        Map.of(
+            "keysets",
+            paused,
+            "left",
+            left,
+            "leftOut",
+            others.leftOut(all.action()),
+            "notChecked",
+            others.notChecked(all.action())));
   }
 }

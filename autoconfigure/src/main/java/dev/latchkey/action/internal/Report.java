@@ -4,11 +4,17 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -16,8 +22,13 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param text the result for a person
  * @param body the result for a program, as the endpoint responds with it
+ * @param lists what only the text would say otherwise, by the fields that the JSON adds for it
  */
-record Report(ExitCode code, String text, Object body) {
+record Report(ExitCode code, String text, Object body, Map<String, List<String>> lists) {
+
+  Report(ExitCode code, String text, Object body) {
+    this(code, text, body, Map.of());
+  }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Refusal(String error, String fix, @Nullable Instant allowedFrom) {}
@@ -74,16 +85,38 @@ record Report(ExitCode code, String text, Object body) {
         line + "\n" + text,
         body instanceof Refusal refusal
             ? new Refusal(refusal.error(), line + " " + refusal.fix(), refusal.allowedFrom())
-            : body);
+            : body,
+        lists);
   }
 
-  /** This report with a further paragraph for a person. */
+  /** This report with a further paragraph. */
   Report withNote(String note) {
-    return new Report(code, text + "\n\n" + note, body);
+    return new Report(code, text + "\n\n" + note, body, lists).listingNotes(List.of(note));
+  }
+
+  /** This report with lines of its text as {@code notes} in the JSON. */
+  Report listingNotes(List<String> lines) {
+    return listing("notes", lines.stream().map(String::strip).toList());
+  }
+
+  /** This report with the problems of its text as {@code attention} in the JSON. */
+  Report listingProblems(List<Problem> problems) {
+    return listing("attention", problems.stream().map(Problem::asText).toList());
+  }
+
+  private Report listing(String field, List<String> items) {
+    Map<String, List<String>> all = new TreeMap<>(lists);
+    if (!items.isEmpty()) {
+      all.merge(field, items, (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+    }
+    return new Report(code, text, body, all);
   }
 
   /** Uses a mapper of its own, since the application's settings must not change the format. */
   String json() {
-    return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(body);
+    JsonMapper mapper = JsonMapper.shared();
+    JsonNode json = mapper.valueToTree(body);
+    lists.forEach((field, items) -> items.forEach(json.withArrayProperty(field)::add));
+    return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(json);
   }
 }

@@ -49,16 +49,18 @@ record RewrapAll(
     }
     OtherKeysets others = OtherKeysets.in(context);
     lines.addAll(others.lines(all.action()));
-    lines.addAll(MasterKeyChange.linesFor(rotation.keysets(), context));
+    List<String> masterKey = MasterKeyChange.linesFor(rotation.keysets(), context);
+    lines.addAll(masterKey);
     return new Report(
-        ExitCode.DONE,
-        String.join("\n", lines),
-        Map.of(
-            "keysets",
-            done,
-            "leftOut",
-            others.leftOut(all.action()),
-            "notChecked",
-            others.notChecked(all.action())));
+            ExitCode.DONE,
+            String.join("\n", lines),
+            Map.of(
+                "keysets",
+                done,
+                "leftOut",
+                others.leftOut(all.action()),
+                "notChecked",
+                others.notChecked(all.action())))
+        .listingNotes(masterKey);
   }
 }

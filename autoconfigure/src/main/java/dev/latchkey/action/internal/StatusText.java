@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusText {
 
   private final StringBuilder text = new StringBuilder();
+  private final List<String> notes = new ArrayList<>();
   private final RotationOperations operations;
   private final PageText page;
   private final ProblemDigest digest;
@@ -78,8 +79,8 @@ final class StatusText {
     }
     if (!missing.isEmpty()) {
       paragraph();
-      line("Unless this login is restricted on purpose, add these lines to its policy:");
-      missing.forEach(each -> line("  " + each));
+      note("Unless this login is restricted on purpose, add these lines to its policy:");
+      missing.forEach(each -> note("  " + each));
     }
     entries(problems, keysets);
     if (isCritical) {
@@ -129,7 +130,7 @@ final class StatusText {
 
   private void facts(List<String> facts) {
     paragraph();
-    facts.forEach(this::line);
+    facts.forEach(this::note);
   }
 
   private void table(List<String> rows) {
@@ -185,6 +186,7 @@ final class StatusText {
     if (state.awaitsInstance() && text.indexOf(command + "\n") < 0) {
       line(Batch.INDENT + "Do: " + RunState.NO_WORKER);
       line(Batch.INDENT + command);
+      notes.add("Keyset %s: %s %s".formatted(name, RunState.NO_WORKER, command));
     }
   }
 
@@ -269,11 +271,11 @@ final class StatusText {
 
   private List<Step> steps(String name, List<Problem> problems) {
     Commands commands = page.commands();
-    KeysetNotes notes = operations.notes(name);
+    KeysetNotes keyset = operations.notes(name);
     List<String> offered =
         problems.stream().flatMap(it -> it.remedy().commands().stream()).toList();
     Map<Text, List<ColumnStatus>> bySteps =
-        notes.columns().stream()
+        keyset.columns().stream()
             .filter(it -> !it.isFinished())
             .collect(
                 Collectors.groupingBy(
@@ -284,7 +286,7 @@ final class StatusText {
     for (List<ColumnStatus> columns : bySteps.values()) {
       ColumnStatus first = columns.get(0);
       String command = first.request() == null ? null : commands.request(name, first.request());
-      if (command == null || !(offered.contains(command) || notes.run().proceeds())) {
+      if (command == null || !(offered.contains(command) || keyset.run().proceeds())) {
         String advice = "          Do: " + commands.advice(name, first.nextStep());
         steps.add(
             new Step(
@@ -299,6 +301,16 @@ final class StatusText {
     if (!text.toString().endsWith("\n\n")) {
       line("");
     }
+  }
+
+  /** What the text so far says beyond the endpoint's response and the problems. */
+  List<String> notes() {
+    return notes;
+  }
+
+  private void note(String line) {
+    notes.add(line);
+    line(line);
   }
 
   private void line(String line) {

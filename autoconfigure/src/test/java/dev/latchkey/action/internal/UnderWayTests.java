@@ -48,15 +48,27 @@ final class UnderWayTests {
   }
 
   @Test
+  void hasTheFirstLinesOfTheStatusInItsJson() {
+    shop.deploy();
+    shop.sources.add(AHundredDaysLater.class);
+
+    assertThat(shop.act("action=status", "format=json").json().path("notes").toString())
+        .contains("Last backup: none is configured", "Rotation of orders: overdue");
+  }
+
+  @Test
   void rewrapsAllKeysetsAndNamesThoseThatAFailureLeaves() {
     shop.deploy();
     shop.denied = "tokens";
     Result failed = shop.act("action=rewrap");
+    Result forAProgram = shop.act("action=rewrap", "format=json");
     shop.denied = "";
     Result repeated = shop.act("action=rewrap", "format=json");
 
     assertThat(failed.code()).isOne();
     assertThat(failed.out()).contains("Permission denied", "Keysets that are left: tokens.");
+    assertThat(forAProgram.json().path("error").asString()).contains("Permission denied");
+    assertThat(forAProgram.json().at("/notes/0").asString()).contains("tokens. Keep the old key");
     assertThat(repeated.code()).isZero();
     assertThat(repeated.json().path("keysets").propertyNames()).containsExactly("orders", "tokens");
     assertThat(shop.written).map(KeysetId::name).contains("orders", "tokens");

@@ -119,6 +119,13 @@ class RunActionsIntegrationTests {
             "is interrupted",
             "disk is full")
         .doesNotContain("OPTIONAL");
+    assertThat(
+            List.of(
+                act(1, "action=reencrypt keyset=index format=json"),
+                act(4, "action=reencrypt all-keysets=true format=json"),
+                act(4, "action=status keyset=index format=json")))
+        .allSatisfy(
+            it -> assertThat(it).containsSubsequence("\"attention\"", "Keep writes paused"));
 
     schema.execute("drop trigger disk on account");
     assertThat(act(4, "action=reencrypt keyset=index"))
