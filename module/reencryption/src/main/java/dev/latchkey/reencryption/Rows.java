@@ -51,8 +51,9 @@ interface Rows<I> {
   default OptionalLong totalIfKnown() {
     try {
       return total();
-    } catch (RuntimeException ex) {
-      LoggerFactory.getLogger(Rows.class).debug("The number of {} is unknown", what(), ex);
+    } catch (Exception ex) {
+      LoggerFactory.getLogger(Rows.class)
+          .debug("The number of {} is unknown: {}", what(), FailureCauses.reasonOf(ex));
       return OptionalLong.empty();
     }
   }

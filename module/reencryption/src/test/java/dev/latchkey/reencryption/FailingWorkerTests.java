@@ -17,6 +17,7 @@ import dev.latchkey.test.internal.RotatingKeyset;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -140,6 +141,11 @@ class FailingWorkerTests {
 
     @Override
     public Iterator<Ciphertext<Integer>> after(@Nullable Integer position, int batch) {
+      throw raise(failure);
+    }
+
+    @Override
+    public OptionalLong count() {
       throw raise(failure);
     }
 
