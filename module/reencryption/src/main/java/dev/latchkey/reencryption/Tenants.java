@@ -103,13 +103,34 @@ public final class Tenants {
 
   /** Returns the route of each tenant; empty if there is no tenant. */
   List<Route> ofEachTenant(DataSource dataSource) {
-    Collection<String> all = names == null ? List.of() : new TreeSet<>(names.get());
+    Collection<String> all = new TreeSet<>();
+    Supplier<? extends Collection<String>> declared = names;
+    if (declared != null) {
+      unchecked(() -> all.addAll(declared.get()));
+    }
     return all.stream().map(name -> route(dataSource, name)).toList();
   }
 
   private Route route(DataSource dataSource, String name) {
     Tenant tenant = new Tenant(name, runAs, setup);
     return new Route(dataSource, name, tenant, setup == null ? null : tenant, false);
+  }
+
+  /** Kotlin code throws checked exceptions from any method, which no count or probe expects. */
+  private static void unchecked(Runnable code) {
+    try {
+      code.run();
+    } catch (RuntimeException ex) {
+      throw ex;
+    } catch (Exception ex) {
+      if (ex instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new LatchkeyException(
+          "A task for the declared Tenants has failed with " + ex.getClass().getName(),
+          "Remove the cause of that exception.",
+          ex);
+    }
   }
 
   /** Unlike lambdas, it makes the routes to one tenant equal. */
@@ -119,7 +140,7 @@ public final class Tenants {
 
     @Override
     public void accept(Runnable task) {
-      runAs.accept(name, task);
+      unchecked(() -> runAs.accept(name, task));
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
 import dev.latchkey.reencryption.ReencryptionRegistry;
+import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
@@ -28,6 +29,7 @@ import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.sql.internal.syntax.Filter;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -220,6 +222,42 @@ class UnaskedCountTests {
     assertThat(rows.next().id()).isEqualTo(1L);
     assertThat(held).hasValueLessThan(20);
     assertThat(rows).toIterable().hasSize(499);
+  }
+
+  /** Kotlin declares no checked exceptions. */
+  @Test
+  void reportsACheckedExceptionOfTheTenantsWithoutItsMessage() {
+    for (Tenants failing :
+        List.of(
+            Tenants.of(UnaskedCountTests::raise, (tenant, task) -> task.run()),
+            Tenants.of(() -> List.of("a"), (tenant, task) -> raise()))) {
+      application
+          .withBean(Tenants.class, () -> failing)
+          .withPropertyValues("latchkey.fields.count-interval=0")
+          .run(
+              context -> {
+                register(context);
+                KnownRows rows = context.getBean(KnownRows.class);
+
+                List<Problem> uncounted = customers(context).inspect();
+                rows.inspect();
+
+                assertThat(List.of(uncounted, rows.problems()))
+                    .allSatisfy(
+                        problems ->
+                            assertThat(problems)
+                                .singleElement()
+                                .extracting(Problem::asText)
+                                .asString()
+                                .contains("java.io.IOException")
+                                .doesNotContain("canary"));
+              });
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T extends Exception> List<String> raise() throws T {
+    throw (T) new IOException("canary");
   }
 
   private static KeysetOwner customers(ApplicationContext context) {
