@@ -151,6 +151,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "reencryption",
+            "client",
             "sql",
             "keyset",
             "rotation",

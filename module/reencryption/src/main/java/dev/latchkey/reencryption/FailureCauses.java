@@ -2,8 +2,8 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.internal.AuthenticationErrors;
-import dev.latchkey.client.internal.SqlError;
 import dev.latchkey.sql.internal.dialect.RowErrors;
+import dev.latchkey.store.internal.SqlError;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;

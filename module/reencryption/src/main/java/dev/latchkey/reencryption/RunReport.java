@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the state, the status and the problems of a keyset's last run. Each method takes the stored
- * run and the work of this instance, either of which may be null, and sends no request.
+ * Builds the state, the status and the problems of a keyset's last run. Each method takes the
+ * stored run and the work of this instance, either of which may be null, and sends no request.
  */
 record RunReport(
     JobData data,

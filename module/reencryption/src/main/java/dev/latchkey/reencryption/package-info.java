@@ -5,7 +5,7 @@
  *
  * <p>A keyset's last run is stored as a {@code JobState}, in a document next to the keyset. {@code
  * ReencryptionJob} writes that document, {@code NextPass} decides what it writes, and {@code
- * RunReport} derives the {@code RunState} that answers all questions about the run. Earlier
+ * RunReport} derives the {@code RunState} from which every caller learns its state. Earlier
  * releases read the same document, so the phases have no field of their own. The first phase that
  * applies is the phase of the run:
  *

@@ -31,7 +31,7 @@
  *
  * <p>On PostgreSQL, MariaDB and MySQL, the pass of a job's first column also takes the <em>later
  * columns</em> of the same table, keyset and tenant. {@link TablePages} reads them together, and
- * one update sets all that change in a row. A batch has fewer rows in return. The update requires
+ * one update sets the changed ones of a row. A batch has fewer rows in return. The update requires
  * all its columns to be unchanged, and each column is read back. If a row is refused, locked or
  * changed in the meantime, its first column is written alone, and its later columns are read again
  * by ID in the same batch. On MySQL and MariaDB, a unique column always gets an update of its own.

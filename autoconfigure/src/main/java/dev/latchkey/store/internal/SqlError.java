@@ -1,4 +1,4 @@
-package dev.latchkey.client.internal;
+package dev.latchkey.store.internal;
 
 import java.sql.SQLException;
 import java.util.List;
