@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -57,25 +58,36 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   private final Consumer<? super Progress<I>> listener;
   private final @Nullable Reencryption<?> first;
 
+  /** Shared with the instances that options return, since they cover the same data. */
+  private final List<Runnable> afterRun;
+
   private Reencryption(
       Reencryptor reencryptor,
       RowSource<I> source,
       int batch,
       @Nullable I position,
       Consumer<? super Progress<I>> listener,
-      @Nullable Reencryption<?> first) {
+      @Nullable Reencryption<?> first,
+      List<Runnable> afterRun) {
     this.reencryptor = reencryptor;
     this.source = source;
     this.batch = batch;
     this.position = position;
     this.listener = listener;
     this.first = first;
+    this.afterRun = afterRun;
   }
 
   /** Re-encrypts ciphertexts of a keyset. */
   public static <I> Reencryption<I> of(Reencryptor reencryptor, Ciphertexts<I> ciphertexts) {
     return new Reencryption<>(
-        reencryptor, RowSource.of(ciphertexts), DEFAULT_BATCH, null, NO_LISTENER, null);
+        reencryptor,
+        RowSource.of(ciphertexts),
+        DEFAULT_BATCH,
+        null,
+        NO_LISTENER,
+        null,
+        new CopyOnWriteArrayList<>());
   }
 
   /**
@@ -86,7 +98,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
     if (size < 1) {
       throw new IllegalArgumentException("Batch size " + size);
     }
-    return new Reencryption<>(reencryptor, source, size, position, listener, first);
+    return new Reencryption<>(reencryptor, source, size, position, listener, first, afterRun);
   }
 
   /**
@@ -95,7 +107,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
    * @param done the {@linkplain Progress#position() position} of an earlier run, or null for all
    */
   public Reencryption<I> startingAfter(@Nullable I done) {
-    return new Reencryption<>(reencryptor, source, batch, done, listener, first);
+    return new Reencryption<>(reencryptor, source, batch, done, listener, first, afterRun);
   }
 
   /**
@@ -103,7 +115,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
    * ends the run.
    */
   public Reencryption<I> onProgress(Consumer<? super Progress<I>> notified) {
-    return new Reencryption<>(reencryptor, source, batch, position, notified, first);
+    return new Reencryption<>(reencryptor, source, batch, position, notified, first, afterRun);
   }
 
   /**
@@ -111,7 +123,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
    * index: a search misses rows without one. {@link #run} does not include it.
    */
   public Reencryption<I> after(Reencryption<?> other) {
-    return new Reencryption<>(reencryptor, source, batch, position, listener, other);
+    return new Reencryption<>(reencryptor, source, batch, position, listener, other, afterRun);
   }
 
   /** The same data with the application's tenants, unless its column declares its own. */
@@ -122,7 +134,8 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
         batch,
         position,
         listener,
-        first == null ? null : first.withDefaultTenants(tenants));
+        first == null ? null : first.withDefaultTenants(tenants),
+        afterRun);
   }
 
   /**
@@ -176,7 +189,13 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
     if (hidden != null) {
       throw hidden;
     }
+    afterRun.forEach(Runnable::run);
     return sum;
+  }
+
+  /** Adds a listener of the complete runs that the application starts with {@link #run}. */
+  void afterRun(Runnable notified) {
+    afterRun.add(notified);
   }
 
   /** The ciphertexts of each tenant that exists now; without tenants, all of them. */
@@ -298,7 +317,13 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   /** The same rows, for a run that decrypts them. They must be {@link #writesPlaintext plain}. */
   Reencryption<I> decrypting() {
     return new Reencryption<>(
-        ((RoutedReencryptor) reencryptor).decrypting(), source, batch, null, NO_LISTENER, null);
+        ((RoutedReencryptor) reencryptor).decrypting(),
+        source,
+        batch,
+        null,
+        NO_LISTENER,
+        null,
+        afterRun);
   }
 
   String table() {

@@ -123,6 +123,7 @@ final class ReencryptionJobs
 
   private void count(Reencryption<?> data, @Nullable String bean) {
     registered.add(data);
+    data.afterRun(() -> askAgainAbout(Set.of(data.what())));
     Optional<RegisteredColumn> column =
         data.asColumn(
             ReferenceSource.name(data, bean),
@@ -201,6 +202,10 @@ final class ReencryptionJobs
   /** A run also rewrites indexes, whose keys belong to other keysets. */
   private void runEnded(Set<String> rewritten) {
     counters.forEach(each -> each.runEnded(rewritten));
+    askAgainAbout(rewritten);
+  }
+
+  private void askAgainAbout(Set<String> rewritten) {
     rotation.owners().forEach(each -> each.data().ask().againAbout(rewritten));
   }
 

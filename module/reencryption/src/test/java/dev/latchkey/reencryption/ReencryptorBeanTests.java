@@ -7,14 +7,18 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
@@ -135,6 +139,35 @@ class ReencryptorBeanTests {
               assertThat(jars.run().reencrypted()).isEqualTo(2);
               assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                   .isEmpty();
+            });
+  }
+
+  @Test
+  void disablesAnOverdueKeyAtTheNextRefreshAfterTheApplicationsOwnRun() {
+    runner
+        .withConfiguration(AutoConfigurations.of(ReencryptionAutoConfiguration.class))
+        .withPropertyValues(
+            "latchkey.refresh.interval=1h", "latchkey.keysets.orders.rotation.decrypt-for=2d")
+        .withUserConfiguration(Counting.class)
+        .run(
+            context -> {
+              KeysetOwner orders =
+                  context.getBean(RotationService.class).owned("orders").orElseThrow();
+              Aead aead = context.getBean("ordersAead", Aead.class);
+              context.getBean(Counting.class).shelf.put(1, aead.encrypt(new byte[1], new byte[0]));
+              long old = orders.status().metadata().active().id();
+              orders.perform(KeyAction.ROTATE, null, false, "unknown");
+              context.getBean(ApplicationTime.class).advance(Duration.ofDays(3));
+              orders.refreshKeys();
+              orders.takePostponedSteps();
+              assertThat(orders.status().metadata().state(old)).hasValue(KeyState.RETIRED);
+
+              Reencryption<?> jars = context.getBean(Reencryption.class);
+              jars.withBatch(10).run();
+              orders.refreshKeys();
+              orders.takePostponedSteps();
+
+              assertThat(orders.status().metadata().state(old)).hasValue(KeyState.DISABLED);
             });
   }
 
