@@ -42,6 +42,9 @@ final class ReencryptionWork implements Runnable {
   /** The parts that the pass of an earlier part has completed, until the position reaches them. */
   private final Map<Part<?>, Member<?>> finished = new HashMap<>();
 
+  /** The later parts that the current pass is going to complete. */
+  private List<Member<?>> finishing = List.of();
+
   private long doneBefore;
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates(this::isStopped);
@@ -259,14 +262,13 @@ final class ReencryptionWork implements Runnable {
     if (later.isEmpty()) {
       return part.data().finish(run, listener).complete();
     }
+    finishing = List.copyOf(later.stream().filter(isLast).toList());
     try {
       boolean isComplete = new TablePass<>(members).toEnd(part.data().batch(), listener).complete();
-      later.stream()
-          .filter(isLast)
-          .filter(it -> !it.hasLeft())
-          .forEach(it -> finished.put(it.part, it));
+      finishing.stream().filter(it -> !it.hasLeft()).forEach(it -> finished.put(it.part, it));
       return isComplete;
     } finally {
+      finishing = List.of();
       later.forEach(it -> writtenEarlier.merge(it.part, it.run.written(), Long::sum));
     }
   }
@@ -345,9 +347,14 @@ final class ReencryptionWork implements Runnable {
     return stopped;
   }
 
+  /** The progress lacks the values of later columns that have needed no change. */
   private JobProgress withRate(JobProgress reached) {
-    return reached.doing(
-        (reached.done() - doneBefore) * NANOS / Math.max(1, System.nanoTime() - startedAt));
+    long unchanged =
+        Stream.concat(finished.values().stream(), finishing.stream())
+            .mapToLong(it -> it.run.unchanged())
+            .sum();
+    long done = reached.done() + unchanged - doneBefore;
+    return reached.doing(done * NANOS / Math.max(1, System.nanoTime() - startedAt));
   }
 
   JobProgress progress() {

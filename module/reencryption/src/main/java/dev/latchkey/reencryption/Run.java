@@ -81,9 +81,20 @@ final class Run<I> {
     return position;
   }
 
+  /** Moves behind rows that have no value, or whose values went along with another column. */
+  void advanceTo(I id) {
+    taken = id;
+    position = id;
+  }
+
   /** How many values this run has written, also in the updates of other columns. */
   long written() {
     return reencrypted + joined;
+  }
+
+  /** How many values it has read, and no pass of its job has written. */
+  long unchanged() {
+    return Math.max(0, read - written() - writtenEarlier);
   }
 
   /** The first rows that have failed so far. */

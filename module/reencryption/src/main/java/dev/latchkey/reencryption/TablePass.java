@@ -144,6 +144,7 @@ final class TablePass<I> {
     for (Member<I> each : members) {
       attempt(each, () -> takeTurn(each, rows));
     }
+    members.forEach(each -> each.run.advanceTo(rows.get(rows.size() - 1).id));
   }
 
   private void attempt(Member<I> member, Runnable step) {
@@ -216,8 +217,11 @@ final class TablePass<I> {
       }
     }
     List<Joint<I>> joints = changing.stream().map(Row::joint).toList();
-    member.run.write(changes, failed -> member.rows.writer().replace(changes, joints, failed));
-    changing.forEach(each -> each.afterUpdate(member));
+    try {
+      member.run.write(changes, failed -> member.rows.writer().replace(changes, joints, failed));
+    } finally { // the other columns continue, and must not write a value without its index
+      changing.forEach(each -> each.afterUpdate(member));
+    }
   }
 
   /** Adds a column to the updates of rows. Its own turn reports the values that are left out. */

@@ -97,6 +97,69 @@ class TablePassIntegrationTests {
   }
 
   @Test
+  void advancesItsPositionThroughRowsWithoutTheFirstColumn() {
+    People people = new People(POSTGRESQL, 750, "id");
+    POSTGRESQL.execute("update person set a = null, b = 'b'");
+    ReencryptionWork work = new ReencryptionWork(people.together(), JobProgress.NONE);
+    List<JobProgress> seen = new ArrayList<>();
+    people.watched.beforeStatement = sql -> seen.add(work.progress());
+
+    work.run();
+
+    assertThat(seen).map(JobProgress::position).contains(Position.of("rows of person.a", 375L));
+  }
+
+  @Test
+  void readsNoRowTwiceAfterAStopAtAFinishedColumn() {
+    People people = new People(POSTGRESQL, 100, "id");
+    dropTrigger(POSTGRESQL);
+    long values = people.values().stream().filter(it -> !it.equals("null")).count();
+    ReencryptionWork work = new ReencryptionWork(people.together(), JobProgress.NONE);
+    people.watched.beforeStatement =
+        sql -> {
+          Position position = work.progress().position();
+          if (position != null && position.data().equals("rows of person.b")) {
+            work.stop();
+          }
+        };
+    work.run();
+    assertThat(work.progress().complete()).isFalse();
+
+    assertThat(run(people.together(), work.progress()).read()).isEqualTo(values);
+  }
+
+  @Test
+  void dropsWhatAFailedColumnHadPreparedForItsUpdate() {
+    People people = new People(POSTGRESQL, 20, "id");
+    POSTGRESQL.execute("update person set a = null, b = 'b', c = 'c'");
+    people.trigger(
+        "failing", "if new.b <> old.b then raise exception using errcode = '53100'; end if;");
+
+    run(people.together());
+
+    assertThat(people.count("c not like 'lk:%'")).isZero();
+    assertThat(people.updates()).noneMatch(sql -> sql.matches(".* set c = [^ ]*, .*"));
+  }
+
+  @Test
+  void showsTheRateOfAllColumnsIfNothingChanges() {
+    People people = new People(POSTGRESQL, 300, "id");
+    dropTrigger(POSTGRESQL);
+    POSTGRESQL.execute("update person set a = case id when 1 then 'a' end, b = 'b', c = 'c'");
+    run(people.together());
+    long began = System.nanoTime();
+    ReencryptionWork work = new ReencryptionWork(people.together(), JobProgress.NONE);
+    List<JobProgress> seen = new ArrayList<>();
+    people.watched.beforeStatement = sql -> seen.add(work.progress());
+
+    work.run();
+
+    long overAllStatements = 601 * 1_000_000_000L / (System.nanoTime() - began);
+    assertThat(seen.stream().filter(it -> it.read() == 1).findFirst().orElseThrow().perSecond())
+        .isGreaterThanOrEqualTo(overAllStatements);
+  }
+
+  @Test
   void showsTheWorkAsDoneOnceTheRowsAreWritten() {
     People people = new People(POSTGRESQL, 100, "id");
     dropTrigger(POSTGRESQL);
