@@ -121,7 +121,7 @@ class StoredMembersTests {
         await()
             .until(
                 () -> endpoint.rotation().keysets().get("phone-index").reencryption().complete());
-        assertThat(application.getBean(RotationOperations.class).notes("phone-index").rate())
+        assertThat(application.getBean(RotationOperations.class).notes("phone-index").run().rate())
             .isEqualTo(500);
         assertThat(database.queryForObject("select count(phone_hash) from member", Long.class))
             .isEqualTo(FillRecording.MEMBERS);

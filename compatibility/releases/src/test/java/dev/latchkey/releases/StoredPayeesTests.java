@@ -91,7 +91,7 @@ class StoredPayeesTests {
       await()
           .until(
               () -> MemberApplication.job(application, "payees").path("complete").asBoolean(false));
-      assertThat(application.getBean(RotationOperations.class).notes("payees").rate())
+      assertThat(application.getBean(RotationOperations.class).notes("payees").run().rate())
           .isEqualTo(PauseRecording.RATE);
       assertThat(oldRows(database)).isZero();
       assertThat(read(application)).isEqualTo(values);
