@@ -10,7 +10,7 @@
 #   benchmarks/run.sh many-keysets [keysets]
 #   benchmarks/run.sh next-column [rounds]
 #   benchmarks/run.sh re-encryption [rows [times]]
-#   benchmarks/run.sh re-encryption-action [rows [times [rate]]]
+#   benchmarks/run.sh re-encryption-action [rows [times [rate [latency]]]]
 #   benchmarks/run.sh re-encryption-of-table [rows [times]]
 #   benchmarks/run.sh re-encryption-of-text [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]

@@ -20,8 +20,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -30,45 +32,58 @@ import org.springframework.util.FileSystemUtils;
  */
 public final class ReencryptingAction {
 
-  private final EmbeddedPostgres postgres;
   private final PersonTable table;
   private final Path store;
 
-  /** Seconds. */
-  private record Times(double loop, double action, double empty) {
+  /** Null if the loop and the action connect directly. */
+  private final @Nullable DistantDatabase distant;
+
+  private final String url;
+
+  private record Cost(double seconds, long roundTrips) {}
+
+  private record Times(Cost loop, Cost action, Cost empty) {
 
     double ratio() {
-      return (action - empty) / loop;
+      return (action.seconds - empty.seconds) / loop.seconds;
     }
   }
 
-  private ReencryptingAction(EmbeddedPostgres postgres, Path store) {
-    this.postgres = postgres;
+  private ReencryptingAction(
+      EmbeddedPostgres postgres, @Nullable DistantDatabase distant, Path store) {
     this.table = new PersonTable(postgres.getPostgresDatabase());
     this.store = store;
+    this.distant = distant;
+    this.url = distant == null ? postgres.getJdbcUrl("postgres", "postgres") : distant.url();
   }
 
   /**
    * Runs with the arguments {@code rows} (default: 200,000) and {@code times} (default: 3). With a
-   * third argument, {@code rate}, it measures how well a run keeps that rate instead.
+   * third argument, {@code rate}, other than 0, it measures how well a run keeps that rate instead.
+   * A fourth argument, {@code latency}, counts the round trips to the database, and adds so many
+   * milliseconds to each.
    */
   public static void main(String[] args) throws Exception {
     LoggingSystem.get(ReencryptingAction.class.getClassLoader()).setLogLevel(null, LogLevel.ERROR);
     int rows = args.length > 0 ? Integer.parseInt(args[0]) : 200_000;
     int times = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+    int rate = args.length > 2 ? Integer.parseInt(args[2]) : 0;
+    Duration latency = args.length > 3 ? Duration.ofMillis(Long.parseLong(args[3])) : null;
     AeadConfig.register();
     PrfConfig.register();
     Path store = Files.createTempDirectory("latchkey");
     try (EmbeddedPostgres postgres =
-        EmbeddedPostgres.builder()
-            .setPGStartupWait(Duration.ofSeconds(60))
-            .setServerConfig("autovacuum", "off")
-            .start()) {
-      ReencryptingAction benchmark = new ReencryptingAction(postgres, store);
+            EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofSeconds(60))
+                .setServerConfig("autovacuum", "off")
+                .start();
+        DistantDatabase distant =
+            latency == null ? null : DistantDatabase.before(postgres.getPort(), latency)) {
+      ReencryptingAction benchmark = new ReencryptingAction(postgres, distant, store);
       benchmark.table.create();
       benchmark.perform(true, "--spring.main.web-application-type=none"); // creates the keysets
-      if (args.length > 2) {
-        benchmark.measureRate(rows, times, Integer.parseInt(args[2]));
+      if (rate > 0) {
+        benchmark.measureRate(rows, times, rate);
       } else {
         benchmark.measure(rows, times);
       }
@@ -79,10 +94,10 @@ public final class ReencryptingAction {
 
   private void measureRate(int rows, int times, int rate) throws Exception {
     for (int i = 0; i < times; i++) {
-      double[] empty = actions(0, rate);
-      double[] actions = actions(rows, rate);
+      Cost[] empty = actions(0, rate);
+      Cost[] actions = actions(rows, rate);
       for (int run = 0; run < actions.length; run++) {
-        double reached = rows / (actions[run] - empty[run]);
+        double reached = rows / (actions[run].seconds - empty[run].seconds);
         print(
             "%s, %,d rows: %.0f rows per second, %.2f of the rate",
             run == 0 ? "First encryption" : "After a rotation", rows, reached, reached / rate);
@@ -95,9 +110,9 @@ public final class ReencryptingAction {
     List<Times> first = new ArrayList<>();
     List<Times> rotated = new ArrayList<>();
     for (int i = 0; i < times; i++) {
-      double[] loops = loops(rows);
-      double[] empty = actions(0, 0);
-      double[] actions = actions(rows, 0);
+      Cost[] loops = loops(rows);
+      Cost[] empty = actions(0, 0);
+      Cost[] actions = actions(rows, 0);
       first.add(new Times(loops[0], actions[0], empty[0]));
       rotated.add(new Times(loops[1], actions[1], empty[1]));
     }
@@ -105,18 +120,24 @@ public final class ReencryptingAction {
     report("After a rotation", rows, rotated);
   }
 
-  private static void report(String name, int rows, List<Times> all) {
+  private void report(String name, int rows, List<Times> all) {
     double median = all.stream().mapToDouble(Times::ratio).sorted().toArray()[all.size() / 2];
     print("%s, %,d rows: ratio %.2f", name, rows, median);
     for (Times each : all) {
       print(
           "  loop %.1f s, action %.1f s, on an empty table %.1f s: ratio %.2f",
-          each.loop, each.action, each.empty, each.ratio());
+          each.loop.seconds, each.action.seconds, each.empty.seconds, each.ratio());
+      if (distant != null) {
+        long trips = each.action.roundTrips - each.empty.roundTrips;
+        print(
+            "  round trips: loop %,d, action %,d more than on an empty table: ratio %.2f",
+            each.loop.roundTrips, trips, (double) trips / each.loop.roundTrips);
+      }
     }
   }
 
-  /** Returns the seconds of the first encryption, and those after a rotation. */
-  private double[] loops(int rows) throws Exception {
+  /** Returns the cost of the first encryption, and the cost after a rotation. */
+  private Cost[] loops(int rows) throws Exception {
     KeysetHandle keys =
         KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM, RegistryConfiguration.get());
     KeysetHandle rotated =
@@ -127,9 +148,7 @@ public final class ReencryptingAction {
                     .makePrimary())
             .build();
     table.fill(rows);
-    return new double[] {
-      seconds(() -> loop(keys).run(true)), seconds(() -> loop(rotated).run(false))
-    };
+    return new Cost[] {cost(() -> loop(keys).run(true)), cost(() -> loop(rotated).run(false))};
   }
 
   private RowLoop loop(KeysetHandle keys) throws GeneralSecurityException {
@@ -137,19 +156,19 @@ public final class ReencryptingAction {
         KeysetHandle.generateNew(
             PredefinedPrfParameters.HMAC_SHA256_PRF, RegistryConfiguration.get());
     return new RowLoop(
-        postgres.getPostgresDatabase(),
+        new DriverManagerDataSource(url),
         keys.getPrimitive(RegistryConfiguration.get(), Aead.class),
         index.getPrimitive(RegistryConfiguration.get(), PrfSet.class));
   }
 
-  private double[] actions(int rows, int rate) throws Exception {
+  private Cost[] actions(int rows, int rate) throws Exception {
     String limit = "--latchkey.rate=" + rate;
     String keyset = "--latchkey.keyset=" + VALUES;
     table.fill(rows);
-    double first = seconds(() -> perform(true, keyset, limit, "--latchkey.action=reencrypt"));
+    Cost first = cost(() -> perform(true, keyset, limit, "--latchkey.action=reencrypt"));
     perform(false, keyset, "--latchkey.action=rotate", "--latchkey.force=true");
-    double rotated = seconds(() -> perform(false, keyset, limit, "--latchkey.action=reencrypt"));
-    return new double[] {first, rotated};
+    Cost rotated = cost(() -> perform(false, keyset, limit, "--latchkey.action=reencrypt"));
+    return new Cost[] {first, rotated};
   }
 
   private interface Task {
@@ -157,18 +176,23 @@ public final class ReencryptingAction {
   }
 
   /** Fails unless the task has moved all values to one new key. */
-  private double seconds(Task task) throws Exception {
+  private Cost cost(Task task) throws Exception {
     table.keep();
     table.reset();
     List<String> before = table.heads();
+    long trips = roundTrips();
     long start = System.nanoTime();
     task.run();
-    double seconds = (System.nanoTime() - start) / 1e9;
+    Cost cost = new Cost((System.nanoTime() - start) / 1e9, roundTrips() - trips);
     List<String> after = table.heads();
     if (!before.isEmpty() && (after.size() != 1 || before.containsAll(after))) {
       throw new IllegalStateException("Not all values have a new key");
     }
-    return seconds;
+    return cost;
+  }
+
+  private long roundTrips() {
+    return distant == null ? 0 : distant.roundTrips();
   }
 
   private void perform(boolean isFirst, String... arguments) throws Exception {
@@ -186,7 +210,7 @@ public final class ReencryptingAction {
             "--latchkey.store.file.key=" + store.resolve("store.key"),
             "--latchkey.keysets." + VALUES + ".template=AES256_GCM",
             "--latchkey.keysets." + INDEX + ".template=HMAC_SHA256_PRF",
-            "--spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"));
+            "--spring.datasource.url=" + url);
     java.command().addAll(List.of(arguments));
     Process process = java.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
