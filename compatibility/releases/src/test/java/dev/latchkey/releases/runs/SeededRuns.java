@@ -1,23 +1,16 @@
 package dev.latchkey.releases.runs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.latchkey.releases.runs.Notes.CURRENT;
+import static dev.latchkey.releases.runs.Notes.REENCRYPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.releases.ReleaseClassPath;
-import dev.latchkey.test.internal.database.PostgresServer;
-import dev.latchkey.test.internal.process.JavaProcess;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * The release in {@code -Dcheckout} is the oracle for the actions of this build on a seeded table.
@@ -26,8 +19,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class SeededRuns {
 
   private static final int ROWS = 3000;
-  private static final String REENCRYPT = "--latchkey.action=reencrypt";
-  private static final String FORCE = "--latchkey.force=true";
   private static final int INTERRUPTED = 1;
   private static final int WITH_FAILED_ROWS = 4;
 
@@ -50,8 +41,6 @@ class SeededRuns {
       create trigger counted before update on note for each row execute function counted()
       """;
 
-  private static final String CURRENT = System.getProperty("java.class.path");
-
   @TempDir static Path stores;
 
   private static String release = "";
@@ -64,31 +53,32 @@ class SeededRuns {
     release =
         ReleaseClassPath.of(
             Path.of(Objects.requireNonNull(System.getProperty("checkout"), "-Dcheckout")));
-    oracle = Notes.seeded("oracle");
+    oracle = seeded("oracle");
     expectedLog = oracle.perform(release, WITH_FAILED_ROWS, REENCRYPT);
-    expectedRows = oracle.shapes();
+    expectedRows = shapes(oracle);
     assertThat(expectedLog).hasSize(6);
   }
 
   @Test
   void endsAsTheReleaseDoesAtFirstAndAfterARotation() throws Exception {
-    Notes notes = Notes.seeded("alike");
+    Notes notes = seeded("alike");
     List<String> plaintext = notes.values();
 
     assertThat(notes.perform(CURRENT, WITH_FAILED_ROWS, REENCRYPT)).isEqualTo(expectedLog);
-    assertThat(notes.shapes()).isEqualTo(expectedRows);
-    assertThat(notes.rotate(CURRENT)).isEqualTo(oracle.rotate(release));
-    assertThat(notes.shapes()).isEqualTo(oracle.shapes());
+    assertThat(shapes(notes)).isEqualTo(expectedRows);
+    assertThat(rotate(notes, CURRENT)).isEqualTo(rotate(oracle, release));
+    assertThat(shapes(notes)).isEqualTo(shapes(oracle));
 
-    assertThat(oracle.decrypt(CURRENT)).isEqualTo(notes.decrypt(release));
+    assertThat(oracle.decrypt(CURRENT, WITH_FAILED_ROWS))
+        .isEqualTo(notes.decrypt(release, WITH_FAILED_ROWS));
     assertThat(oracle.values()).isEqualTo(plaintext);
     assertThat(notes.values()).isEqualTo(plaintext);
   }
 
   @Test
   void passesAnInterruptedRunInBothDirections() throws Exception {
-    pass(Notes.seeded("upward"), release, CURRENT);
-    pass(Notes.seeded("downward"), CURRENT, release);
+    pass(seeded("upward"), release, CURRENT);
+    pass(seeded("downward"), CURRENT, release);
   }
 
   /** The first version stops while it writes, and the second while it reads the rows again. */
@@ -102,90 +92,24 @@ class SeededRuns {
         .noneMatch(line -> line.contains("note.author"))
         .last()
         .isEqualTo(expectedLog.get(expectedLog.size() - 1));
-    assertThat(notes.shapes()).isEqualTo(expectedRows);
+    assertThat(shapes(notes)).isEqualTo(expectedRows);
   }
 
-  /** A database with its own keys. */
-  private record Notes(String name, String url) {
+  private static Notes seeded(String name) throws Exception {
+    Notes notes = new Notes(stores.resolve(name), List.of(Notes.inPostgres(name)));
+    notes.execute(SEED);
+    notes.start(release, 0); // creates the keysets
+    return notes;
+  }
 
-    private static final Pattern END =
-        Pattern.compile("of the rows of .*, done: .*|with keyset notes: done: .* failed");
+  /** A ciphertext is random, but its length is not. */
+  private static List<String> shapes(Notes notes) {
+    return notes.rows(
+        "length(author) a, length(body) b, length(email) e, length(email_index) i, length(photo) p, writes");
+  }
 
-    static Notes seeded(String name) throws Exception {
-      PostgresServer server = PostgresServer.shared();
-      server.execute("create database " + name);
-      Notes notes =
-          new Notes(name, "jdbc:postgresql://127.0.0.1:%d/%s".formatted(server.port(), name));
-      notes.jdbc().execute(SEED);
-      notes.start(release, 0, List.of()); // creates the keysets
-      return notes;
-    }
-
-    private JdbcTemplate jdbc() {
-      return new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
-    }
-
-    List<String> values() {
-      return rows("author, md5(body), email, md5(photo)");
-    }
-
-    /** A ciphertext is random, but its length is not. */
-    List<String> shapes() {
-      return rows(
-          "length(author), length(body), length(email), length(email_index), length(photo), writes");
-    }
-
-    private List<String> rows(String columns) {
-      return jdbc()
-          .queryForList(
-              "select row(id, %s)::text from note order by id".formatted(columns), String.class);
-    }
-
-    List<String> rotate(String version) throws Exception {
-      start(version, 0, List.of("--latchkey.keyset=notes", "--latchkey.action=rotate", FORCE));
-      return perform(version, WITH_FAILED_ROWS, REENCRYPT);
-    }
-
-    List<String> decrypt(String version) throws Exception {
-      Stream<String> modes =
-          Stream.of("author", "body", "email", "photo")
-              .map("--latchkey.fields.plaintext.note.%s=write"::formatted);
-      return perform(
-          version,
-          WITH_FAILED_ROWS,
-          Stream.concat(modes, Stream.of("--latchkey.action=decrypt", FORCE))
-              .toArray(String[]::new));
-    }
-
-    /** Returns what the log says at the end of each column, and of the run. */
-    List<String> perform(String version, int exitCode, String... action) throws Exception {
-      List<String> arguments = new ArrayList<>(List.of(action));
-      arguments.add("--latchkey.keyset=notes");
-      return END.matcher(start(version, exitCode, arguments))
-          .results()
-          .map(MatchResult::group)
-          .toList();
-    }
-
-    private String start(String version, int exitCode, List<String> arguments) throws Exception {
-      ProcessBuilder java =
-          JavaProcess.of(
-              "-cp",
-              version,
-              NoteApplication.class.getName(),
-              "--url=" + url,
-              "--spring.main.web-application-type=none",
-              "--logging.level.dev.latchkey.reencryption=info",
-              "--latchkey.store.type=file",
-              "--latchkey.store.file.directory=" + stores.resolve(name),
-              "--latchkey.store.file.key=" + stores.resolve(name + ".key"),
-              "--latchkey.keysets.notes.template=AES256_GCM",
-              "--latchkey.keysets.index.template=HMAC_SHA256_PRF");
-      java.command().addAll(arguments);
-      Process process = java.redirectErrorStream(true).start();
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
-      return output;
-    }
+  private static List<String> rotate(Notes notes, String version) throws Exception {
+    notes.rotate(version);
+    return notes.perform(version, WITH_FAILED_ROWS, REENCRYPT);
   }
 }
