@@ -172,7 +172,7 @@ final class JarActionsIntegrationTests {
             .owned("customers")
             .orElseThrow()
             .data()
-            .reencrypt("bob");
+            .reencrypt("bob", /* rate= */ null);
         waiting = act("reencrypt");
         SOON.until(() -> waiting.log().contains("Re-encryption on " + InstanceName.get()));
       }
