@@ -24,12 +24,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -235,9 +238,14 @@ final class AmongOtherBeansTests {
         .doesNotContain("canary");
   }
 
-  @Test
-  void removesAndAddsTheEntriesOfAnImport() {
+  /** Spring Boot's cache also stays on after two threads have bound properties at the same time. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void removesAndAddsTheEntriesOfAnImport(boolean cachesNames) {
     try (ConfigurableApplicationContext context = run(Scoped.class)) {
+      if (cachesNames) {
+        ConfigurationPropertyCaching.get(context.getEnvironment()).enable();
+      }
       Partners properties = context.getBean(Partners.class);
       List<String> changed = context.getBean(Beans.class).changedKeys;
       assertThat(properties.getTokens()).containsKey("bob");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -37,7 +38,7 @@ public final class BeanRefresh {
   public void rehearse(PropertyChange change, Consumer<Runnable> withChange) {
     for (RefreshableBean bean : refreshable(holders.of(change))) {
       try {
-        withChange.accept(() -> holders.ignoring(bean::rehearse));
+        withChange.accept(() -> rehearse(bean));
       } catch (RuntimeException ex) {
         if (canRehearse(bean)) {
           throw new RefreshFailure(bean.name(), ex);
@@ -49,11 +50,28 @@ public final class BeanRefresh {
   /** A new instance may be invalid without what its {@code @Bean} method sets. */
   private boolean canRehearse(RefreshableBean bean) {
     try {
-      holders.ignoring(bean::rehearse);
+      rehearse(bean);
       return true;
     } catch (RuntimeException ex) {
       return false;
     }
+  }
+
+  private void rehearse(RefreshableBean bean) {
+    forgetNames();
+    try {
+      holders.ignoring(bean::rehearse);
+    } finally {
+      forgetNames();
+    }
+  }
+
+  /**
+   * Spring Boot caches the names of properties while any thread binds. The cache stays on if two
+   * threads have done so at the same time, or if the application has enabled it.
+   */
+  private void forgetNames() {
+    ConfigurationPropertyCaching.get(context.getEnvironment()).clear();
   }
 
   /** The beans that follow a change: properties first, since the others may copy from them. */
@@ -67,6 +85,7 @@ public final class BeanRefresh {
    * @return the beans that failed
    */
   public List<RefreshFailure> refresh(List<String> names, PropertyChange change) {
+    forgetNames();
     List<RefreshableBean> beans = refreshable(names);
     List<RefreshFailure> failures = new ArrayList<>();
     for (RefreshableBean bean : beans) {
