@@ -18,8 +18,14 @@ record Handover(DataSource database, List<String> arguments) {
   /** More than a batch. */
   private static final int ROWS = 600;
 
-  private static final String LOCK_IN_SECOND_BATCH =
-      "select 1 from customer where id = (select id from customer order by id offset 550 limit 1) for update";
+  private static final int ROWS_BEFORE_THE_LOCK = 550;
+
+  /** No version begins the last batch earlier. */
+  private static final int ROWS_BEFORE_THE_LAST_BATCH = 400;
+
+  private static final String LOCK_IN_LAST_BATCH =
+      "select 1 from customer where id = (select id from customer order by id offset %s limit 1) for update"
+          .formatted(ROWS_BEFORE_THE_LOCK);
 
   void fill(Instance instance) throws IOException {
     for (int i = 0; i < ROWS; i++) {
@@ -35,9 +41,11 @@ record Handover(DataSource database, List<String> arguments) {
     try (Connection request = database.getConnection();
         Statement statement = request.createStatement()) {
       request.setAutoCommit(false);
-      statement.execute(LOCK_IN_SECOND_BATCH);
+      statement.execute(LOCK_IN_LAST_BATCH);
       from.ask("perform", "customers", "reencrypt");
-      begun = Fleet.SOON.until(() -> run(from), it -> it.get("read").asInt() > 0);
+      begun =
+          Fleet.SOON.until(
+              () -> run(from), it -> it.get("read").asInt() >= ROWS_BEFORE_THE_LAST_BATCH);
       from.close();
     }
     assertThat(keysOfValues()).contains(key).hasSize(2);
@@ -49,9 +57,10 @@ record Handover(DataSource database, List<String> arguments) {
     assertThat(end.get("startedAt")).isEqualTo(begun.get("startedAt"));
     assertThat(end.get("read").asInt()).isEqualTo(6 * ROWS);
     assertThat(end.get("failed").asInt()).isZero();
+    int ofUnfinishedBatch = ROWS_BEFORE_THE_LOCK - begun.get("read").asInt();
     assertThat(end.get("reencrypted").asInt())
-        .as("includes the work of %s", from)
-        .isGreaterThan(6 * ROWS - 500);
+        .as("includes each batch that %s has finished", from)
+        .isBetween(6 * (ROWS - ofUnfinishedBatch), 6 * ROWS);
     assertThat(keysOfValues()).containsExactly(key);
     for (int i = 0; i < ROWS; i++) {
       assertThat(to.ask("find", i + "@example.org")).hasToString("[true]");
@@ -68,7 +77,7 @@ record Handover(DataSource database, List<String> arguments) {
     try (Connection request = database.getConnection();
         Statement statement = request.createStatement()) {
       request.setAutoCommit(false);
-      statement.execute(LOCK_IN_SECOND_BATCH);
+      statement.execute(LOCK_IN_LAST_BATCH);
       release.ask("perform", "customers", "reencrypt");
       Fleet.SOON.until(() -> run(current), it -> it.path("read").asInt(0) > 0);
       current.ask("perform", "customers", "pause");
