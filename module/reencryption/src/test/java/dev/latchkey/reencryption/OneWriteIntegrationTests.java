@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +211,31 @@ class OneWriteIntegrationTests {
 
     assertThat(people.count("a not like 'lk:%' or c not like 'lk:%'")).isZero();
     assertThat(people.updates()).filteredOn(sql -> sql.contains(", b =")).hasSizeBetween(1, 7);
+  }
+
+  @Test
+  void writesEachColumnAloneThroughARuleThatReturnsNoRows() {
+    People people = new People(POSTGRESQL, 60, "id");
+    List<String> before = people.values();
+    POSTGRESQL.execute(
+        "create view ruled as select * from person",
+        "create rule writing as on update to ruled do instead"
+            + " update person set a = new.a, b = new.b, c = new.c where id = old.id");
+    DataSource source = people.watched.dataSource();
+    List<Reencryption<?>> data = new ArrayList<>();
+    for (String name : People.COLUMNS) {
+      JdbcColumn<?> column = JdbcColumn.of(source, "ruled", "id", Object.class, name);
+      data.add(Reencryption.of(people.texts, column.asMarkedText("lk:")));
+    }
+    try {
+      assertThat(run(data).complete()).isTrue();
+    } finally {
+      POSTGRESQL.execute("drop view ruled");
+    }
+
+    assertThat(people.updates()).anyMatch(sql -> sql.endsWith("returning lk_id"));
+    assertThat(people.values())
+        .isEqualTo(before.stream().map(it -> it.equals("null") ? it : "[" + it + "]").toList());
   }
 
   @Test
