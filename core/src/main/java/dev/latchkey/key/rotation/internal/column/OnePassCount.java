@@ -1,7 +1,6 @@
 package dev.latchkey.key.rotation.internal.column;
 
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,15 +21,11 @@ public interface OnePassCount {
     }
   }
 
-  /** Counts on this thread. Empty if only a count for each key finds all references. */
-  Optional<Totals> countNow();
-
-  /** The same for several columns, of which those of one table may share their statements. */
-  default Map<OnePassCount, Totals> countAllNow(List<OnePassCount> columns) {
-    Map<OnePassCount, Totals> totals = new HashMap<>();
-    columns.forEach(each -> each.countNow().ifPresent(it -> totals.put(each, it)));
-    return totals;
-  }
+  /**
+   * Counts columns on this thread. Those of one table may share their statements. The result lacks
+   * a column in which only a count for each key finds all references.
+   */
+  Map<OnePassCount, Totals> countAllNow(List<OnePassCount> columns);
 
   /** Returns the last count, unless a run or a rotation has outdated it. Sends no query. */
   Optional<Totals> last();

@@ -184,8 +184,10 @@ final class TestData {
     }
 
     @Override
-    public Optional<Totals> countNow() {
-      return last();
+    public Map<OnePassCount, Totals> countAllNow(List<OnePassCount> columns) {
+      Map<OnePassCount, Totals> totals = new HashMap<>();
+      columns.forEach(each -> each.last().ifPresent(it -> totals.put(each, it)));
+      return totals;
     }
 
     @Override

@@ -220,11 +220,6 @@ final class WatchedColumn implements OnePassCount {
   }
 
   @Override
-  public Optional<OnePassCount.Totals> countNow() {
-    return Optional.ofNullable(countByTable(List.of(this)).get(this));
-  }
-
-  @Override
   public Map<OnePassCount, Totals> countAllNow(List<OnePassCount> columns) {
     return countByTable(
         columns.stream()

@@ -178,7 +178,7 @@ class UnaskedCountTests {
     application.run(
         context -> {
           WatchedColumn column = watched(context);
-          assertThat(column.countNow()).isPresent();
+          assertThat(column.countAllNow(List.of(column))).containsKey(column);
           jdbc.execute("delete from customer where id = 7");
 
           column.countPart();
@@ -201,7 +201,9 @@ class UnaskedCountTests {
           jdbc.execute("insert into customer values (1, 'plain')");
 
           assertThat(schedule.step().changed()).isFalse();
-          assertThat(column.countNow()).as("a count of uncommitted rows").isEmpty();
+          assertThat(column.countAllNow(List.of(column)))
+              .as("a count of uncommitted rows")
+              .isEmpty();
 
           database.getConnection().commit();
           database.getConnection().setAutoCommit(true);

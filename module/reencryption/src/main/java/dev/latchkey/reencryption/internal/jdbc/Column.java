@@ -57,14 +57,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** How many rows a run reads. */
   public long total() {
-    String query = sql.countWhere(sql.hasValue());
-    return Ranges.map(
-            this,
-            range -> counted(each -> count(each, query + range.appended(), range.parameters())),
-            rows -> false)
-        .stream()
-        .mapToLong(Long::longValue)
-        .sum();
+    return TableCounter.alone().count(TableCounter.Selection.ofValues(this));
   }
 
   /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */
