@@ -15,7 +15,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 
 /**
  * Prints policies, checks servers, and moves secrets, for the application in a directory.
@@ -46,12 +45,7 @@ import picocli.CommandLine.ScopeType;
     })
 public final class LatchkeyCommand {
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      scope = ScopeType.INHERIT,
-      description = "Shows this help.")
-  private boolean help;
+  @Mixin private final Invocation.Help help = new Invocation.Help();
 
   @Option(
       names = {"-V", "--version"},

@@ -5,6 +5,8 @@ import dev.latchkey.command.internal.build.RuntimeModules;
 import dev.latchkey.command.internal.file.FileLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,18 +20,26 @@ import java.util.stream.Stream;
  * hides those of its libraries. Only the build knows the order among the libraries, so if their
  * files differ, none is chosen.
  *
+ * @param classes one loader for all readings, since Spring searches every jar for each new one
  * @param warnings receives a text for each library's file that the application may have, but is not
  *     chosen
  */
 public record ApplicationResources(
-    Path application, RuntimeModules libraries, Consumer<String> warnings) {
+    Path application, RuntimeModules libraries, ClassLoader classes, Consumer<String> warnings) {
 
   static ApplicationResources of(Path application) {
-    return new ApplicationResources(application, Build.in(application).runtime(), warning -> {});
+    try {
+      URL[] own = {application.toUri().resolve(Build.RESOURCES).toURL()};
+      ClassLoader classes = new URLClassLoader(own, ApplicationResources.class.getClassLoader());
+      return new ApplicationResources(
+          application, Build.in(application).runtime(), classes, warning -> {});
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
   }
 
   ApplicationResources reportingTo(Consumer<String> listener) {
-    return new ApplicationResources(application, libraries, listener);
+    return new ApplicationResources(application, libraries, classes, listener);
   }
 
   /** The directories of the application and of its libraries. */

@@ -25,8 +25,9 @@ import org.springframework.core.io.Resource;
  */
 final class FilteredResources extends DefaultResourceLoader {
 
+  /** The lookahead spares all other characters the slow lookbehind. */
   private static final Pattern NAME =
-      Pattern.compile("(?<=[:=-][ \t]{0,9}['\"]?)@(?<name>[\\w.-]+)@");
+      Pattern.compile("(?=@)(?<=[:=-][ \t]{0,9}['\"]?)@(?<name>[\\w.-]+)@");
 
   private static final Pattern ARTIFACT =
       Pattern.compile("(?s)^(?:.*</parent>)?.*?<artifactId>\\s*(?<name>[\\w.-]+)");

@@ -5,7 +5,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /**
  * The circumstances in which the command runs.
@@ -16,7 +19,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
 
   /** Runs a command and returns its exit code. */
   public int run(Class<?> command, PrintWriter out, PrintWriter err, String... arguments) {
-    return new CommandLine(command, new Factory(this))
+    return model(command, arguments.length == 0 ? "" : arguments[0])
         .registerConverter(Path.class, HomeDirectory.of(variables)::expand)
         .setOut(out)
         .setErr(err)
@@ -30,6 +33,19 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
         .execute(arguments);
   }
 
+  /** Picocli is slow to read the annotations of all subcommands, and a run needs only its own. */
+  private CommandLine model(Class<?> command, String subcommand) {
+    Command root = command.getAnnotation(Command.class);
+    for (Class<?> each : root == null ? new Class<?>[0] : root.subcommands()) {
+      if (each.getAnnotation(Command.class).name().equals(subcommand)) {
+        return new CommandLine(new Help(), new Factory(this))
+            .setCommandName(root.name())
+            .addSubcommand(each);
+      }
+    }
+    return new CommandLine(command, new Factory(this));
+  }
+
   /** Returns the invocation of a running subcommand. */
   static Invocation of(CommandSpec command) {
     return ((Factory) command.root().commandLine().getFactory()).invocation;
@@ -39,6 +55,16 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
   @Override
   public String toString() {
     return "Invocation";
+  }
+
+  /** All that a subcommand inherits from the root. */
+  public static final class Help {
+    @Option(
+        names = {"-h", "--help"},
+        usageHelp = true,
+        scope = ScopeType.INHERIT,
+        description = "Shows this help.")
+    private boolean help;
   }
 
   /** The factory is the one object of ours that picocli passes on to all subcommands. */

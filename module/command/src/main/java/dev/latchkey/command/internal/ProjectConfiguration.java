@@ -7,8 +7,6 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,7 +40,6 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
   ConfigurableEnvironment read(Selection selection, ApplicationResources classPath)
       throws IOException {
     String root = directory.toUri().toString();
-    URL resources = directory.toUri().resolve("src/main/resources/").toURL();
     Map<String, Object> settings = new HashMap<>();
     settings.put(ServerImports.PROPERTY, true);
     settings.put("spring.config.on-not-found", "ignore");
@@ -65,9 +62,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
         .getPropertySources()
         .replace(VARIABLES, new SystemEnvironmentPropertySource(VARIABLES, visible));
     environment.getPropertySources().addFirst(new MapPropertySource("project", settings));
-    FilteredResources files =
-        new FilteredResources(
-            classPath, new URLClassLoader(new URL[] {resources}, getClass().getClassLoader()));
+    FilteredResources files = new FilteredResources(classPath, classPath.classes());
     checkFilesOfWildcard();
     try {
       ConfigDataEnvironmentPostProcessor.applyTo(environment, files, null, List.of());
