@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -295,11 +296,7 @@ class InitCommandTests {
   @ParameterizedTest
   @CsvSource({
     "-prod, authentication=KUBERNETES;kubernetes.role=web;kubernetes.kubernetes-path=eu, auth/eu/role/web .* token_policies=shop-prod",
-    "'', authentication=kubernetes;kubernetes.role=web, auth/kubernetes/role/shop-prod .* token_policies=shop-prod",
-    "-prod, authentication=kubernetes;kubernetes.role=${WEB}, auth/kubernetes/role/ROLE .* token_policies=shop-prod",
-    "-prod, authentication=jwt;jwt.role=web, attach the policy shop-prod .* the role web",
-    "-prod, authentication=approle;app-role.role-id=5f8f9d2c, attach the policy shop-prod .* its role",
-    "-prod, token-file=/run/secrets/token, vault token create -policy=shop-prod"
+    "-prod, authentication=approle;app-role.role-id=5f8f9d2c, attach the policy shop-prod .* its role"
   })
   void bindsThePolicyToTheLoginThatTheProfileHas(String suffix, String lines, String step) {
     project.resource(
@@ -311,11 +308,22 @@ class InitCommandTests {
         .doesNotContain("+ latchkey.vault.auth", "5f8f");
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "'', authentication=kubernetes;kubernetes.role=web, auth/kubernetes/role/shop-prod .* token_policies=shop-prod",
+    "-prod, authentication=kubernetes;kubernetes.role=${WEB}, auth/kubernetes/role/ROLE .* token_policies=shop-prod",
+    "-prod, authentication=jwt;jwt.role=web, attach the policy shop-prod .* the role web",
+    "-prod, token-file=/run/secrets/token, vault token create -policy=shop-prod"
+  })
+  void bindsThePolicyToTheLoginThatTheProfileHasInFurtherCases(
+      String suffix, String lines, String step) {
+    bindsThePolicyToTheLoginThatTheProfileHas(suffix, lines, step);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "authentication=kubernetes;kubernetes.role=shop, kubernetes.role",
-    "authentication=kubernetes;kubernetes.role=${spring.application.name};uri=https://127.0.0.1:8200, kubernetes.role",
-    "authentication=approle, app-role.role-id",
     "authentication=approle;app-role.role-id=shop;app-role.secret-id=${ID}, app-role.role-id"
   })
   void givesANewProfileItsOwnRole(String lines, String role) throws IOException {
@@ -331,6 +339,16 @@ class InitCommandTests {
         .filteredOn(it -> it.contains("secret-id"))
         .hasSize(role.startsWith("app") ? 1 : 0);
     assertThat(loaded("live", MAIN)).isEqualTo(other);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "authentication=kubernetes;kubernetes.role=${spring.application.name};uri=https://127.0.0.1:8200, kubernetes.role",
+    "authentication=approle, app-role.role-id"
+  })
+  void givesANewProfileItsOwnRoleInFurtherCases(String lines, String role) throws IOException {
+    givesANewProfileItsOwnRole(lines, role);
   }
 
   @ParameterizedTest

@@ -132,12 +132,19 @@ class LibraryConfigurationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"audit", "check", "migrate", INIT})
+  @ValueSource(strings = {"check"})
   void warnsOfAPomThatCannotBeRead(String command) {
     run(INIT, 0);
     web.file("pom.xml", "<project><name></project>");
 
     assertThat(run(command, 0)).containsOnlyOnce("pom.xml cannot be read as XML");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"audit", "migrate", INIT})
+  void warnsOfAPomThatCannotBeReadInFurtherCases(String command) {
+    warnsOfAPomThatCannotBeRead(command);
   }
 
   @Test
@@ -172,13 +179,7 @@ class LibraryConfigurationTests {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "false, application-db.properties, local",
-    "false, application-prod.properties, local",
-    "true, application-prod.yaml, local",
-    "true, application.properties, local",
-    "true, application-db.properties, ${SPRING_DATASOURCE_PASSWORD}"
-  })
+  @CsvSource({"false, application-db.properties, local", "true, application.properties, local"})
   void movesAVariableOnlyIfNoLibraryWouldReplaceItsValue(boolean moves, String file, String value) {
     db.resource(file, "spring.datasource.password: " + value);
     run(INIT, 0);
@@ -188,6 +189,18 @@ class LibraryConfigurationTests {
 
     assertThat(printed.contains("../db would take precedence")).as(printed).isEqualTo(!moves);
     assertThat(run("check", 0).contains("PASSWORD: exists")).as(printed).isEqualTo(moves);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "false, application-prod.properties, local",
+    "true, application-prod.yaml, local",
+    "true, application-db.properties, ${SPRING_DATASOURCE_PASSWORD}"
+  })
+  void movesAVariableOnlyIfNoLibraryWouldReplaceItsValueInFurtherCases(
+      boolean moves, String file, String value) {
+    movesAVariableOnlyIfNoLibraryWouldReplaceItsValue(moves, file, value);
   }
 
   @Test

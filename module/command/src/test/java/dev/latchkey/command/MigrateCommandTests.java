@@ -227,23 +227,10 @@ class MigrateCommandTests {
       value = {
         "optional:configtree:./secrets/ | write its secrets with `latchkey secret put secret/shop"
             + " NAME`, and import latchkey:secret/shop instead",
-        "env:SHOP_CONFIG | write its secrets with `latchkey secret put secret/shop NAME`, and"
-            + " import latchkey:secret/shop instead",
-        "optional:file:./secrets[.yaml] | give the file a name that ends in .yaml, and migrate"
-            + " again",
         "optional:file:.env[.properties] | each machine has its own file, so keep this one; to move"
             + " a server's values, add --env-file with that server's variables, and its profile",
-        "file:eu[extension=.properties][encoding=utf-8] | give the file a name that ends in"
-            + " .properties, and migrate again",
-        "optional:file:/etc/shop/db.yml | write its secrets with `latchkey secret put secret/shop"
-            + " NAME`, and replace them with references in that file",
-        "optional:aws-parameterstore:/config/shop/ | import latchkey:ssm@PATH instead, with"
-            + " dev.latchkey:latchkey-aws-parameter-store",
         "aws-secretsmanager:prod/orders-db | import latchkey:aws@NAME instead, with"
-            + " dev.latchkey:latchkey-aws-secrets-manager",
-        "optional:kubernetes: | mount its secrets, and import latchkey:dir@NAME instead",
-        "optional:../../../../db.yml | write its secrets with `latchkey secret put secret/shop"
-            + " NAME`, and replace them with references in that file"
+            + " dev.latchkey:latchkey-aws-secrets-manager"
       })
   void namesImportsThatItDoesNotRead(String location, String action) throws IOException {
     write("application.yml", "spring.application.name: shop");
@@ -261,6 +248,30 @@ class MigrateCommandTests {
             src/main/resources/application-eu.yml:2 spring.config.import[1]: an import is not read; %s
             """
                 .formatted(action.replace("NAME`", "NAME --project " + project + "`")));
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "env:SHOP_CONFIG | write its secrets with `latchkey secret put secret/shop NAME`, and"
+            + " import latchkey:secret/shop instead",
+        "optional:file:./secrets[.yaml] | give the file a name that ends in .yaml, and migrate"
+            + " again",
+        "file:eu[extension=.properties][encoding=utf-8] | give the file a name that ends in"
+            + " .properties, and migrate again",
+        "optional:file:/etc/shop/db.yml | write its secrets with `latchkey secret put secret/shop"
+            + " NAME`, and replace them with references in that file",
+        "optional:aws-parameterstore:/config/shop/ | import latchkey:ssm@PATH instead, with"
+            + " dev.latchkey:latchkey-aws-parameter-store",
+        "optional:kubernetes: | mount its secrets, and import latchkey:dir@NAME instead",
+        "optional:../../../../db.yml | write its secrets with `latchkey secret put secret/shop"
+            + " NAME`, and replace them with references in that file"
+      })
+  void namesImportsThatItDoesNotReadInFurtherCases(String location, String action)
+      throws IOException {
+    namesImportsThatItDoesNotRead(location, action);
   }
 
   @ParameterizedTest
@@ -663,11 +674,7 @@ class MigrateCommandTests {
 
   /** With the properties that jasypt's starter would need for it. */
   @ParameterizedTest
-  @CsvSource({
-    "PBEWITHHMACSHA512ANDAES_256, true, base64, ''",
-    "PBEWithMD5AndDES, false, hexadecimal, string-output-type=hexadecimal",
-    "PBEWithMD5AndDES, true, base64, iv-generator-classname=org.jasypt.iv.RandomIvGenerator"
-  })
+  @CsvSource({"PBEWITHHMACSHA512ANDAES_256, true, base64, ''"})
   void movesValuesOfJasypt(String algorithm, boolean hasVector, String output, String property)
       throws IOException {
     encrypt(algorithm, hasVector, output);
@@ -682,6 +689,17 @@ class MigrateCommandTests {
 
     assertThat(read("application.yml")).contains("${vault@secret/").doesNotContain("ENC(");
     assertThat(configuration()).containsEntry("shop.entry", CANARY);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "PBEWithMD5AndDES, false, hexadecimal, string-output-type=hexadecimal",
+    "PBEWithMD5AndDES, true, base64, iv-generator-classname=org.jasypt.iv.RandomIvGenerator"
+  })
+  void movesValuesOfJasyptInFurtherCases(
+      String algorithm, boolean hasVector, String output, String property) throws IOException {
+    movesValuesOfJasypt(algorithm, hasVector, output, property);
   }
 
   @Test

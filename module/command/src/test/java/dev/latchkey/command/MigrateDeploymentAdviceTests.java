@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,12 +30,7 @@ class MigrateDeploymentAdviceTests {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "spring.profiles.active=db, db",
-    "'spring.profiles.active=db,prod', db",
-    "spring.profiles.default=db, db",
-    "'', default"
-  })
+  @CsvSource({"spring.profiles.active=db, db"})
   void keepsTheProfilesOfTheFilesWhenAProfileIsAdded(String line, String profile)
       throws IOException {
     String file = "application-%s.properties".formatted(profile);
@@ -50,14 +46,20 @@ class MigrateDeploymentAdviceTests {
     assertThat(project.resource(file)).content().startsWith("db.password=${vault@");
   }
 
+  @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "spring.profiles.include=db",
-        "spring.profiles.active=db\nspring.profiles.group.prod=db",
-        "spring.profiles.active=db\n#---\nspring.config.activate.on-profile=prod\ndb.host=server"
-      })
+  @CsvSource({
+    "'spring.profiles.active=db,prod', db",
+    "spring.profiles.default=db, db",
+    "'', default"
+  })
+  void keepsTheProfilesOfTheFilesWhenAProfileIsAddedInFurtherCases(String line, String profile)
+      throws IOException {
+    keepsTheProfilesOfTheFilesWhenAProfileIsAdded(line, profile);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "spring.profiles.active=db\nspring.profiles.group.prod=db"})
   void advisesOneProfileWhenNoOtherIsLostByAccident(String lines) throws IOException {
     project
         .resource("application.properties", lines)
@@ -67,6 +69,17 @@ class MigrateDeploymentAdviceTests {
     assertThat(migrateVariables(""))
         .contains("SPRING_PROFILES_ACTIVE=prod")
         .doesNotContain("turns off");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spring.profiles.include=db",
+        "spring.profiles.active=db\n#---\nspring.config.activate.on-profile=prod\ndb.host=server"
+      })
+  void advisesOneProfileWhenNoOtherIsLostByAccidentInFurtherCases(String lines) throws IOException {
+    advisesOneProfileWhenNoOtherIsLostByAccident(lines);
   }
 
   @Test
@@ -99,11 +112,7 @@ class MigrateDeploymentAdviceTests {
       textBlock =
           """
           application.properties | maps.admin-key=tiger              | src/main/resources/application.properties:1 maps.admin-key
-          application.properties | maps.adminKey=${MAPS}             | MAPS
           application.properties | ids=${IDS_SALT:tiger}             | IDS_SALT
-          application.properties | spring.mongodb.uri=${MONGO}       | MONGO
-          application.properties | a.password=${db.password}         | db.password
-          ../java/Api.java       | @Value("${app.invite.secret}")    | app.invite.secret
           ../java/Api.java       | System.getenv("PAYMENTS_API_KEY") | PAYMENTS_API_KEY
           """)
   void namesAPossibleSecretThatItLeaves(String file, String line, String name) {
@@ -115,6 +124,21 @@ class MigrateDeploymentAdviceTests {
     assertThat(project.resource(file)).hasContent(line);
     run("audit", "--fail-on-findings");
     run("check", "--profiles", "prod");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          application.properties | maps.adminKey=${MAPS}             | MAPS
+          application.properties | spring.mongodb.uri=${MONGO}       | MONGO
+          application.properties | a.password=${db.password}         | db.password
+          ../java/Api.java       | @Value("${app.invite.secret}")    | app.invite.secret
+          """)
+  void namesAPossibleSecretThatItLeavesInFurtherCases(String file, String line, String name) {
+    namesAPossibleSecretThatItLeaves(file, line, name);
   }
 
   @Test

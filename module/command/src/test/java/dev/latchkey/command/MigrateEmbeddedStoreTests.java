@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,22 +62,13 @@ class MigrateEmbeddedStoreTests {
       textBlock =
           """
           false | dev    | application-prod.yml       | a.password: SECRET
-          false | dev    | application-test.yml       | a.password: SECRET
           false | dev    | application.yml            | ON: prod;a.password: SECRET
-          false | dev    | application.yml            | ON: [dev, prod];a.password: SECRET
-          false | dev    | application.yml            | ON: prod & eu;a.password: SECRET
-          false | dev    | application.yml            | ON: "!dev";a.password: SECRET
           false | dev    | application.yml            | a.password: SECRET;---;ON: prod;b: c
-          false | dev    | application.yml            | a.password: SECRET;---;ON: dev;a.password: ''
           false | dev    | application.yml            | spring.profiles.group.prod: db;---;ON: db;a.password: SECRET
           false | dev    | application.yml            | spring.config.activate.on-cloud-platform: kubernetes;a.password: SECRET
           true  | dev    | application.yml            | a.password: SECRET
-          true  | dev    | application.yml            | a.password: SECRET;---;ON: prod;a.password: ${DB}
-          true  | dev    | application-local.yml      | a.password: SECRET
           true  | dev    | application.yml            | ON: "!prod";a.password: SECRET
-          true  | dev    | application.yml            | spring.profiles.group.dev: db;---;ON: db;a.password: SECRET
           true  | dev    | application-laptop.yml     | latchkey.store.type: file;a.password: SECRET
-          true  | dev,db | application-db.yml         | a.password: SECRET
           """)
   void takesOnlyWhatNoServerMayUse(boolean moves, String profiles, String file, String lines)
       throws IOException {
@@ -93,6 +85,27 @@ class MigrateEmbeddedStoreTests {
 
     assertThat(plaintext().contains("Zk48qLp2-x")).as(run.out()).isNotEqualTo(moves);
     assertThat(run.out().matches("(?s).*not moved[^\n]*`latchkey migrate .*")).isNotEqualTo(moves);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | dev    | application-test.yml       | a.password: SECRET
+          false | dev    | application.yml            | ON: [dev, prod];a.password: SECRET
+          false | dev    | application.yml            | ON: prod & eu;a.password: SECRET
+          false | dev    | application.yml            | ON: "!dev";a.password: SECRET
+          false | dev    | application.yml            | a.password: SECRET;---;ON: dev;a.password: ''
+          true  | dev    | application.yml            | a.password: SECRET;---;ON: prod;a.password: ${DB}
+          true  | dev    | application-local.yml      | a.password: SECRET
+          true  | dev    | application.yml            | spring.profiles.group.dev: db;---;ON: db;a.password: SECRET
+          true  | dev,db | application-db.yml         | a.password: SECRET
+          """)
+  void takesOnlyWhatNoServerMayUseInFurtherCases(
+      boolean moves, String profiles, String file, String lines) throws IOException {
+    takesOnlyWhatNoServerMayUse(moves, profiles, file, lines);
   }
 
   @Test

@@ -30,7 +30,7 @@ class MigrateImportsTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"sm@", "optional:sm@", "sm://", "sm@shop/db", "polaris"})
+  @ValueSource(strings = {"sm@", "polaris"})
   void skipsAnImportOfAnotherLibrary(String location) {
     String foreign = "a.password=${sm@shop/db}\nb.password=${sm://db-password}\n";
     shop.configure(foreign + "c.password=Zk48qLp2\nspring.config.import=" + location);
@@ -39,6 +39,13 @@ class MigrateImportsTests {
 
     assertThat(shop.files.resource("application.properties")).content().contains(foreign);
     assertThat(shop.ok("check")).contains("c.password: exists", "No problems");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"optional:sm@", "sm://", "sm@shop/db"})
+  void skipsAnImportOfAnotherLibraryInFurtherCases(String location) {
+    skipsAnImportOfAnotherLibrary(location);
   }
 
   @Test
@@ -54,19 +61,8 @@ class MigrateImportsTests {
   @ParameterizedTest
   @CsvSource({
     "file:.env[.properties], .env",
-    "file:./.env.local[.properties], .env.local",
-    "file:../.env[.properties], ../.env",
-    "file:${ENV_FILE:.env}[.properties], .env",
-    "classpath:.env[.properties], src/main/resources/.env",
-    "file:.env.properties, .env.properties",
-    "file:private[.yaml], private",
     "file:./private.properties, private.properties",
-    "file:./private/, private/application.yml",
-    "classpath:private.yml, src/main/resources/private.yml",
-    "application-local.properties, src/main/resources/application-local.properties",
-    "application-${STAGE:local}.yml, src/main/resources/application-local.yml",
-    "file:./application-local.yml, application-local.yml",
-    "file:./config/application-local.yml, config/application-local.yml"
+    "application-local.properties, src/main/resources/application-local.properties"
   })
   void keepsTheFileOfThisMachineAndMovesTheValueOfTheServer(String location, String file)
       throws Exception {
@@ -85,11 +81,29 @@ class MigrateImportsTests {
     assertThat(shop.ok("secret get --reveal secret/shop/prod")).contains("Zk48qLp2-server");
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "file:./.env.local[.properties], .env.local",
+    "file:../.env[.properties], ../.env",
+    "file:${ENV_FILE:.env}[.properties], .env",
+    "classpath:.env[.properties], src/main/resources/.env",
+    "file:.env.properties, .env.properties",
+    "file:private[.yaml], private",
+    "file:./private/, private/application.yml",
+    "classpath:private.yml, src/main/resources/private.yml",
+    "application-${STAGE:local}.yml, src/main/resources/application-local.yml",
+    "file:./application-local.yml, application-local.yml",
+    "file:./config/application-local.yml, config/application-local.yml"
+  })
+  void keepsTheFileOfThisMachineAndMovesTheValueOfTheServerInFurtherCases(
+      String location, String file) throws Exception {
+    keepsTheFileOfThisMachineAndMovesTheValueOfTheServer(location, file);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "application.yml, file:~/.env[.properties], true",
-    "application.yml, configtree:~/tree/, true",
-    "application.yml, file:${server.home:~}/server.properties, true",
     "application-prod.yml, file:~/.env[.properties], false"
   })
   void warnsOnlyIfTheReferencesOverrideAnImport(String file, String location, boolean overrides) {
@@ -119,6 +133,17 @@ class MigrateImportsTests {
       assertThat(application.getEnvironment().getProperty("jwt.secret"))
           .isEqualTo(overrides ? "Zk48qLp2-stored" : "Zk48qLp2-imported");
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "application.yml, configtree:~/tree/, true",
+    "application.yml, file:${server.home:~}/server.properties, true"
+  })
+  void warnsOnlyIfTheReferencesOverrideAnImportInFurtherCases(
+      String file, String location, boolean overrides) {
+    warnsOnlyIfTheReferencesOverrideAnImport(file, location, overrides);
   }
 
   @ParameterizedTest

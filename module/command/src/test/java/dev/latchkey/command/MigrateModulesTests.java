@@ -47,12 +47,7 @@ class MigrateModulesTests {
   @ParameterizedTest
   @CsvSource({
     "spring.config.import=classpath:storage.properties, storage.properties",
-    "spring.config.import=optional:db/storage.yml, db/storage.yml",
-    "spring.config.import=optional:classpath:/storage.yml, storage-prod.yml",
-    "spring.config.import=classpath:imports.yml, nested.yml",
-    "spring.profiles.include=db, application-db.yml",
-    "'', application.yml",
-    "'', config/application.properties"
+    "'', application.yml"
   })
   void advisesACopyThatGivesTheApplicationTheSameSecret(String property, String file)
       throws IOException {
@@ -73,6 +68,20 @@ class MigrateModulesTests {
     assertThat(shop.ok("secret get --reveal", path).lines()).contains(SECRET);
     assertThat(shop.ok("check --profiles prod")).contains("#db.password: exists");
     assertThat(library.resource(file)).hasContent(SECRET);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "spring.config.import=optional:db/storage.yml, db/storage.yml",
+    "spring.config.import=optional:classpath:/storage.yml, storage-prod.yml",
+    "spring.config.import=classpath:imports.yml, nested.yml",
+    "spring.profiles.include=db, application-db.yml",
+    "'', config/application.properties"
+  })
+  void advisesACopyThatGivesTheApplicationTheSameSecretInFurtherCases(String property, String file)
+      throws IOException {
+    advisesACopyThatGivesTheApplicationTheSameSecret(property, file);
   }
 
   @ParameterizedTest

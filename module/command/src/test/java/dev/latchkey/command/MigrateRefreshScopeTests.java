@@ -36,11 +36,7 @@ class MigrateRefreshScopeTests {
       textBlock =
           """
           properties | a=b                                  | a=b;latchkey.lookups.follow=true
-          properties | #---;spring.config.activate.on-profile=eu | latchkey.lookups.follow=true;#---;spring.config.activate.on-profile=eu
-          properties | #---;spring.config.activate.on-profile=eu;# end | latchkey.lookups.follow=true;#---;spring.config.activate.on-profile=eu;# end
-          yml        | latchkey:;  owner: shop                  | latchkey:;  owner: shop;  lookups:;    follow: true
           yml        | ---;spring.config.activate.on-profile: eu | latchkey:;  lookups:;    follow: true;---;spring.config.activate.on-profile: eu
-          yml        | ---;{a: b}                            | latchkey:;  lookups:;    follow: true;---;{a: b}
           """)
   void letsPropertiesFollowWhenItFindsRefreshScope(String extension, String end, String newEnd)
       throws IOException {
@@ -57,6 +53,22 @@ class MigrateRefreshScopeTests {
     assertThat(migrate("--apply").err()).isEmpty();
 
     assertThat(read(name)).isEqualTo((GENERAL + newEnd + ";").replace(';', '\n'));
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          properties | #---;spring.config.activate.on-profile=eu | latchkey.lookups.follow=true;#---;spring.config.activate.on-profile=eu
+          properties | #---;spring.config.activate.on-profile=eu;# end | latchkey.lookups.follow=true;#---;spring.config.activate.on-profile=eu;# end
+          yml        | latchkey:;  owner: shop                  | latchkey:;  owner: shop;  lookups:;    follow: true
+          yml        | ---;{a: b}                            | latchkey:;  lookups:;    follow: true;---;{a: b}
+          """)
+  void letsPropertiesFollowWhenItFindsRefreshScopeInFurtherCases(
+      String extension, String end, String newEnd) throws IOException {
+    letsPropertiesFollowWhenItFindsRefreshScope(extension, end, newEnd);
   }
 
   @Test

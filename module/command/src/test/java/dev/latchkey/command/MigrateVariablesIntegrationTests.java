@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,25 +62,9 @@ class MigrateVariablesIntegrationTests {
       textBlock =
           """
           JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET:DEFAULT}
-          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET}
-          JWT_SECRET   | jwt.secret | application.properties | jwt.secret=${JWT_SECRET:DEFAULT}
-          JWT_SECRET   | a.secret   | application.properties | a.secret=${jwt.secret:DEFAULT}
-          JWT_SECRET   | a.secret   | application.properties | a.secret=${OTHER:${JWT_SECRET:DEFAULT}}
-          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET};JWT_SECRET=DEFAULT
-          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET:${b.secret}};b.secret=DEFAULT
-          SIGNING      | a.secret   | application.properties | a.secret=${SIGNING}
           MQ           | a.url      | application.properties | a.url=amqp://${MQ_USER:u}:${MQ}@host
-          A_SECRET     | a.secret   | application.properties | a.secret=DEFAULT
-          A_SECRET     | a.secret   | application.properties | a.secret=${OTHER:DEFAULT}
-          A_APIKEY     | a.api-key  | application.properties | a.api-key=DEFAULT
-          A_API_KEY    | a.api-key  | application.yml        | a:;  apiKey: DEFAULT
           A_SECRET     | a.secret   | application.yml        | b: c;---;spring.config.activate.on-profile: prod;a.secret: DEFAULT
-          A_SECRET     | a.secret   | application-prod.yml   | a:;  secret: 'DEFAULT'
-          JWT_SECRET   | a.secret   | application-prod.yml   | a.secret: ${JWT_SECRET:DEFAULT};---;spring.config.activate.on-profile: eu
           API_KEY      | API_KEY    | ../java/Api.java       | @Value("${API_KEY:DEFAULT}")
-          A_APIKEY     | a.apiKey   | ../java/Api.java       | environment.getProperty("a.apiKey")
-          API_KEY      | API_KEY    | ../kotlin/Api.kt       | @Value("\\${API_KEY}")
-          SPRING_MAIL_PASSWORD | spring.mail.password | application.properties | b=c
           """)
   void givesEachEnvironmentItsOwnValueAndNoDefault(
       String variable, String property, String file, String lines) throws IOException {
@@ -111,18 +96,42 @@ class MigrateVariablesIntegrationTests {
     }
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET}
+          JWT_SECRET   | jwt.secret | application.properties | jwt.secret=${JWT_SECRET:DEFAULT}
+          JWT_SECRET   | a.secret   | application.properties | a.secret=${jwt.secret:DEFAULT}
+          JWT_SECRET   | a.secret   | application.properties | a.secret=${OTHER:${JWT_SECRET:DEFAULT}}
+          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET};JWT_SECRET=DEFAULT
+          JWT_SECRET   | a.secret   | application.properties | a.secret=${JWT_SECRET:${b.secret}};b.secret=DEFAULT
+          SIGNING      | a.secret   | application.properties | a.secret=${SIGNING}
+          A_SECRET     | a.secret   | application.properties | a.secret=DEFAULT
+          A_SECRET     | a.secret   | application.properties | a.secret=${OTHER:DEFAULT}
+          A_APIKEY     | a.api-key  | application.properties | a.api-key=DEFAULT
+          A_API_KEY    | a.api-key  | application.yml        | a:;  apiKey: DEFAULT
+          A_SECRET     | a.secret   | application-prod.yml   | a:;  secret: 'DEFAULT'
+          JWT_SECRET   | a.secret   | application-prod.yml   | a.secret: ${JWT_SECRET:DEFAULT};---;spring.config.activate.on-profile: eu
+          A_APIKEY     | a.apiKey   | ../java/Api.java       | environment.getProperty("a.apiKey")
+          API_KEY      | API_KEY    | ../kotlin/Api.kt       | @Value("\\${API_KEY}")
+          SPRING_MAIL_PASSWORD | spring.mail.password | application.properties | b=c
+          """)
+  void givesEachEnvironmentItsOwnValueAndNoDefaultInFurtherCases(
+      String variable, String property, String file, String lines) throws IOException {
+    givesEachEnvironmentItsOwnValueAndNoDefault(variable, property, file, lines);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           true  | yml        | a.secret: DEFAULT;---;ON: prod;b: c;---;ON: dev;a.secret: other
-          true  | yml        | b: c;---;ON: prod;a:;  secret: DEFAULT
-          true  | yml        | a.secret: DEFAULT;---;ON: dev;b: c
-          true  | properties | a.secret=DEFAULT;#---;ON=prod;b=c;#---;ON=dev;b=d
           false | yml        | ON: prod;b: c;---;a.secret: DEFAULT
-          false | yml        | ON: prod;b: c;---;ON: "!dev";a.secret: DEFAULT
-          false | yml        | spring.profiles.group.prod: db;---;ON: prod;b: c;---;ON: db;a.secret: DEFAULT
           """)
   void addsToTheDocumentOfTheProfileUnlessAnotherOutranksIt(
       boolean isInDocument, String extension, String lines) throws IOException {
@@ -146,6 +155,23 @@ class MigrateVariablesIntegrationTests {
     assertThat(migrate("prod", Map.of("A_SECRET", REAL)).out()).doesNotContain("Changed");
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | yml        | b: c;---;ON: prod;a:;  secret: DEFAULT
+          true  | yml        | a.secret: DEFAULT;---;ON: dev;b: c
+          true  | properties | a.secret=DEFAULT;#---;ON=prod;b=c;#---;ON=dev;b=d
+          false | yml        | ON: prod;b: c;---;ON: "!dev";a.secret: DEFAULT
+          false | yml        | spring.profiles.group.prod: db;---;ON: prod;b: c;---;ON: db;a.secret: DEFAULT
+          """)
+  void addsToTheDocumentOfTheProfileUnlessAnotherOutranksItInFurtherCases(
+      boolean isInDocument, String extension, String lines) throws IOException {
+    addsToTheDocumentOfTheProfileUnlessAnotherOutranksIt(isInDocument, extension, lines);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"changeme", "$ecret", "123456", " a\"b'\\ #{1} ü\nline\n"})
   void movesAnyValueOfASecret(String value) throws IOException {
@@ -157,18 +183,7 @@ class MigrateVariablesIntegrationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "a.secret=${JWT_SECRET:DEFAULT}",
-        "a.secret=${JWT_SECRET}",
-        "a.secret=${jwt.secret:DEFAULT}",
-        "a.secret=${FIRST:${SECOND:DEFAULT}}",
-        "a.secret=${JWT_SECRET:${b.secret}};b.secret=DEFAULT",
-        "a.secret=${JWT_SECRET};JWT_SECRET=DEFAULT",
-        "a.url=jdbc:postgresql://db/shop?password=${DB_PASSWORD:DEFAULT}",
-        "a.url=amqp://shop:${MQ}@host",
-        "a.url=${MQ_URL:amqp://shop:DEFAULT@host}"
-      })
+  @ValueSource(strings = {"a.secret=${JWT_SECRET:DEFAULT}", "a.url=amqp://shop:${MQ}@host"})
   void advisesAPathAndALineForEachEnvironment(String lines) throws Exception {
     add("application.properties", lines);
     add("application-prod.yml", "b: c");
@@ -186,6 +201,22 @@ class MigrateVariablesIntegrationTests {
       assertThat(read(lines.split("=", 2)[0], each, Map.of())).contains(REAL + each);
       assertThat(run("migrate", "--profiles", each).out()).contains("No secret to move");
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a.secret=${JWT_SECRET}",
+        "a.secret=${jwt.secret:DEFAULT}",
+        "a.secret=${FIRST:${SECOND:DEFAULT}}",
+        "a.secret=${JWT_SECRET:${b.secret}};b.secret=DEFAULT",
+        "a.secret=${JWT_SECRET};JWT_SECRET=DEFAULT",
+        "a.url=jdbc:postgresql://db/shop?password=${DB_PASSWORD:DEFAULT}",
+        "a.url=${MQ_URL:amqp://shop:DEFAULT@host}"
+      })
+  void advisesAPathAndALineForEachEnvironmentInFurtherCases(String lines) throws Exception {
+    advisesAPathAndALineForEachEnvironment(lines);
   }
 
   @ParameterizedTest

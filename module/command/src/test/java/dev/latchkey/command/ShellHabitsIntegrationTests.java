@@ -123,28 +123,37 @@ class ShellHabitsIntegrationTests {
   @ValueSource(
       strings = {
         "VAULT_ADDR=<plain>",
+        "BAO_ADDR=<plain> BAO_TOKEN=<token> VAULT_TOKEN=old",
+        "BAO_ADDR=<plain> ~/.bao=<hcl-text> ~/.vault-token=old",
+        "VAULT_ADDR=<mutual> VAULT_CACERT=<ca> VAULT_CLIENT_CERT=<client> VAULT_CLIENT_KEY=<client-key>",
+        "VAULT_ADDR=<named> VAULT_CACERT=<ca> VAULT_TLS_SERVER_NAME=vault.example.test",
+        "VAULT_ADDR=https://vault.example.test VAULT_CACERT=<ca> https_proxy=<proxy> NO_PROXY=ample.test"
+      })
+  void readsWhereBaoReads(String habits) throws Exception {
+    use(habits, PRODUCTION_LOGIN);
+
+    assertThat(bothRead().err()).doesNotContain("Warning");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "BAO_ADDR=<plain> VAULT_TOKEN=<token> ~/.vault-token=old",
         "VAULT_ADDR=<plain> BAO_TOKEN=<token> ~/.vault-token=old",
-        "BAO_ADDR=<plain> BAO_TOKEN=<token> VAULT_TOKEN=old",
         "BAO_ADDR=<plain> BAO_TOKEN= VAULT_TOKEN=old",
         "BAO_ADDR=<plain> BAO_TOKEN_PATH=<home>/other ~/other=<token> ~/.vault-token=old",
-        "BAO_ADDR=<plain> ~/.bao=<hcl-text> ~/.vault-token=old",
         "VAULT_ADDR=<plain> VAULT_CONFIG_PATH=<json> ~/.vault-token=old",
         "VAULT_ADDR=<plain> VAULT_CLIENT_TIMEOUT=1m30s VAULT_NAMESPACE=/ HTTP_PROXY=<broken>",
         "VAULT_AGENT_ADDR=<plain>",
         "VAULT_ADDR=<tls> VAULT_CACERT=<client> VAULT_CAPATH=<authorities>",
         "BAO_ADDR=<tls> BAO_CAPATH=<authorities>",
         "BAO_ADDR=<tls> VAULT_CACERT_BYTES=<ca-text>",
-        "VAULT_ADDR=<mutual> VAULT_CACERT=<ca> VAULT_CLIENT_CERT=<client> VAULT_CLIENT_KEY=<client-key>",
-        "VAULT_ADDR=<named> VAULT_CACERT=<ca> VAULT_TLS_SERVER_NAME=vault.example.test",
         "VAULT_ADDR=<forwarded> VAULT_CACERT=<ca> VAULT_TLS_SERVER_NAME=vault.example.test",
-        "VAULT_ADDR=https://vault.example.test VAULT_CACERT=<ca> https_proxy=<proxy> NO_PROXY=ample.test",
         "BAO_ADDR=https://vault.example.test BAO_CACERT=<ca> BAO_PROXY_ADDR=http://<proxy> NO_PROXY=*"
       })
-  void readsWhereBaoReads(String habits) throws Exception {
-    use(habits, PRODUCTION_LOGIN);
-
-    assertThat(bothRead().err()).doesNotContain("Warning");
+  void readsWhereBaoReadsInFurtherCases(String habits) throws Exception {
+    readsWhereBaoReads(habits);
   }
 
   @ParameterizedTest
@@ -209,7 +218,7 @@ class ShellHabitsIntegrationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"revoked", "reader", "bare", "batch", "team"})
+  @ValueSource(strings = {"revoked", "reader"})
   void migratesWithTheApplicationsLoginDespiteAWeakerStoredToken(String kind) throws Exception {
     String reading = "path \"secret/*\" { capabilities = [\"read\"] }";
     String policy = server.policy(reading);
@@ -236,6 +245,14 @@ class ShellHabitsIntegrationTests {
     assertThat(run.code()).as("%s", run).isZero();
     assertThat(server.get("secret/data/" + kind).toString()).contains("Zk48qLp2-one");
     assertThat(latchkey("secret", "list", "secret").out()).contains("secret/" + kind);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"bare", "batch", "team"})
+  void migratesWithTheApplicationsLoginDespiteAWeakerStoredTokenInFurtherCases(String kind)
+      throws Exception {
+    migratesWithTheApplicationsLoginDespiteAWeakerStoredToken(kind);
   }
 
   @Test

@@ -148,7 +148,7 @@ class SiblingsTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"approle", "kubernetes"})
+  @ValueSource(strings = {"approle"})
   void initNeverReplacesThePolicyOrTheRoleOfTheOwner(String login) {
     String options = "--vault https://127.0.0.1:8200 --login " + login;
     init(web.resource(PROD, "latchkey.store.vault.mount=keys\n"), options);
@@ -160,6 +160,13 @@ class SiblingsTests {
           .doesNotContain("web-prod");
     }
     assertThat(init(web, options)).contains("Nothing to change", "policy write web-prod");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"kubernetes"})
+  void initNeverReplacesThePolicyOrTheRoleOfTheOwnerInFurtherCases(String login) {
+    initNeverReplacesThePolicyOrTheRoleOfTheOwner(login);
   }
 
   @ParameterizedTest

@@ -82,7 +82,7 @@ class PauseSetupIntegrationTests extends ClubProject {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"address", "'forged'", "null"})
+  @ValueSource(strings = {"'forged'"})
   void givesOnlyTheNewColumnTheModeAccept(String secondAddress) throws IOException {
     usePostgres();
     compile(Club.Guest.class);
@@ -97,6 +97,13 @@ class PauseSetupIntegrationTests extends ClubProject {
 
     assertThat(pause().out()).doesNotContain("address=accept", "login=accept");
     assertThat(added()).containsExactly("latchkey.fields.plaintext.club_guest.phone=accept");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"address", "null"})
+  void givesOnlyTheNewColumnTheModeAcceptInFurtherCases(String secondAddress) throws IOException {
+    givesOnlyTheNewColumnTheModeAccept(secondAddress);
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,8 +52,7 @@ class WithH2IntegrationTests extends ClubProject {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"", ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE", ";DATABASE_TO_UPPER=FALSE"})
+  @ValueSource(strings = {""})
   void eachDatabaseRunsItsOwnFileAfterAPause(String mode) throws IOException {
     useH2(mode);
     usePostgres();
@@ -74,6 +74,13 @@ class WithH2IntegrationTests extends ClubProject {
     h2.update("insert into club_member (id) values (9)");
     assertThat(h2.queryForObject("select email from club_member where id = 9", String.class))
         .isNull();
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE", ";DATABASE_TO_UPPER=FALSE"})
+  void eachDatabaseRunsItsOwnFileAfterAPauseInFurtherCases(String mode) throws IOException {
+    eachDatabaseRunsItsOwnFileAfterAPause(mode);
   }
 
   @Test
@@ -98,7 +105,7 @@ class WithH2IntegrationTests extends ClubProject {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "\"order\", \"room\", \"Floor\", position, "})
+  @ValueSource(strings = {"\"order\", \"room\", \"Floor\", position, "})
   void movesAUniqueKeyWithQuotedColumns(String others) throws IOException {
     usePostgres();
     start(
@@ -115,6 +122,13 @@ class WithH2IntegrationTests extends ClubProject {
       assertThatThrownBy(() -> each.update(insert, 3, "c", new byte[] {1}))
           .isInstanceOf(DuplicateKeyException.class);
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {""})
+  void movesAUniqueKeyWithQuotedColumnsInFurtherCases(String others) throws IOException {
+    movesAUniqueKeyWithQuotedColumns(others);
   }
 
   @ParameterizedTest
@@ -182,12 +196,6 @@ class WithH2IntegrationTests extends ClubProject {
       textBlock =
           """
           properties | spring.flyway.locations=classpath:db/migration
-          properties | spring.flyway.locations=classpath:db
-          properties | spring.flyway.locations[0]=classpath:/db/migration/
-          properties | spring.flyway.locations=classpath:db/migration,classpath:db/own/{vendor}
-          properties | spring.flyway.locations=${MIGRATIONS:classpath:db/migration}
-          yml | spring.flyway.locations: "classpath:db/migration" # ours
-          yml | spring.flyway.locations: [classpath:db/migration]
           yml | spring:\\n  flyway:\\n    locations:\\n    - db/migration # ours\\n    enabled: true
           """)
   void continuesTheLocationsOfTheProjectAndOfItsTests(String extension, String text)
@@ -202,6 +210,25 @@ class WithH2IntegrationTests extends ClubProject {
     assertThat(run.out()).doesNotContain("Change ");
     migrateBoth();
     assertRejectsOnlyEqualIndexes("email_index");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          properties | spring.flyway.locations=classpath:db
+          properties | spring.flyway.locations[0]=classpath:/db/migration/
+          properties | spring.flyway.locations=classpath:db/migration,classpath:db/own/{vendor}
+          properties | spring.flyway.locations=${MIGRATIONS:classpath:db/migration}
+          yml | spring.flyway.locations: "classpath:db/migration" # ours
+          yml | spring.flyway.locations: [classpath:db/migration]
+          """)
+  void continuesTheLocationsOfTheProjectAndOfItsTestsInFurtherCases(String extension, String text)
+      throws IOException {
+    continuesTheLocationsOfTheProjectAndOfItsTests(extension, text);
   }
 
   @Test

@@ -38,17 +38,10 @@ class JasyptTests {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
-    "PBEWithMD5AndDES, false, 1000, Random",
-    "PBEWithMD5AndDES, true, 1000, Random",
     "PBEWithMD5AndDES, false, 20, Zero",
     "PBEWithMD5AndDES, false, 1000, StringFixed",
-    "PBEWithMD5AndTripleDES, false, 1000, Random",
     "PBEWithMD5AndTripleDES, true, 20, Random",
-    "PBEWithSHA1AndDESede, false, 1000, Random",
-    "PBEWithSHA1AndRC2_40, true, 1000, Random",
-    "PBEWithHmacSHA256AndAES_128, true, 20, Random",
-    "PBEWITHHMACSHA512ANDAES_256, true, 1000, Random",
-    "PBEWITHHMACSHA512ANDAES_256, true, 1000, Zero"
+    "PBEWITHHMACSHA512ANDAES_256, true, 1000, Random"
   })
   void decryptsAsJasyptDoesAndRefusesOtherPasswords(
       String algorithm, boolean hasVector, int iterations, String salt) {
@@ -75,6 +68,22 @@ class JasyptTests {
       assertThatThrownBy(() -> decrypt(value, "wrong" + random.nextInt(), bean), value)
           .hasMessageContaining("cannot be decrypted");
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "PBEWithMD5AndDES, false, 1000, Random",
+    "PBEWithMD5AndDES, true, 1000, Random",
+    "PBEWithMD5AndTripleDES, false, 1000, Random",
+    "PBEWithSHA1AndDESede, false, 1000, Random",
+    "PBEWithSHA1AndRC2_40, true, 1000, Random",
+    "PBEWithHmacSHA256AndAES_128, true, 20, Random",
+    "PBEWITHHMACSHA512ANDAES_256, true, 1000, Zero"
+  })
+  void decryptsAsJasyptDoesAndRefusesOtherPasswordsInFurtherCases(
+      String algorithm, boolean hasVector, int iterations, String salt) {
+    decryptsAsJasyptDoesAndRefusesOtherPasswords(algorithm, hasVector, iterations, salt);
   }
 
   @Test
