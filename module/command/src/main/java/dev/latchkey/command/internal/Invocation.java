@@ -64,6 +64,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
         usageHelp = true,
         scope = ScopeType.INHERIT,
         description = "Shows this help.")
+    @SuppressWarnings("UnusedVariable") // picocli sets it, and shows the help
     private boolean help;
   }
 
