@@ -35,6 +35,7 @@ class InitCommandTests {
   private static final String MAIN = "src/main/resources/";
   private static final String TEST = "src/test/resources/";
   private static final String NAME = "spring.application.name=shop\n";
+  private static final String YAML = "spring:\n    application:\n        name: shop\n";
   private static final String STORE = "latchkey.store.type";
   private static final String OWNER = "latchkey.owner";
   private static final String FIRST = "--profiles prod --no-server --used-before no --apply";
@@ -51,38 +52,41 @@ class InitCommandTests {
   }
 
   static Stream<Map<String, String>> layouts() {
-    String yaml = "spring:\n    application:\n        name: shop\n";
-    String document = "---\nspring.config.activate.on-profile: %s\nport: %s\n";
     return Stream.of(
         Map.of(),
         Map.of("application.properties", NAME, "application-prod.properties", "a=caf\u00e9\r\nb=1"),
+        Map.of("application.yml", YAML + document("prod", 1) + document("dev", 2)));
+  }
+
+  static Stream<Map<String, String>> furtherLayouts() {
+    return Stream.of(
         Map.of(
             "application.properties",
             NAME + "#---\nspring.config.activate.on-profile=prod\na=1\n#---\nb=2\n# end"),
         Map.of("application.properties", NAME + "spring.profiles.active=dev"),
         Map.of("application.properties", NAME + "spring.profiles.active=${PROFILE:prod}"),
-        Map.of(
-            "application.yml", yaml + document.formatted("prod", 1) + document.formatted("dev", 2)),
-        Map.of(
-            "application.yml",
-            yaml + document.formatted("prod | staging", 1) + document.formatted("'!prod'", 2)),
-        Map.of("application.yaml", yaml, "application-prod.yaml", document.formatted("prod", 1)),
+        Map.of("application.yml", YAML + document("prod | staging", 1) + document("'!prod'", 2)),
+        Map.of("application.yaml", YAML, "application-prod.yaml", document("prod", 1)),
         Map.of(
             "application.yml",
-            yaml,
+            YAML,
             "application-prod.yml",
             "\u00ef\u00bb\u00bflatchkey:\r\n  refresh:\r\n    interval: 5s\r\nlist:\r\n- a"),
         Map.of(
             "application.yml",
-            yaml,
+            YAML,
             "application-prod.yml",
             "latchkey: {refresh.interval: 5s}\ntext: |\n  a\n  # b"),
         Map.of(
             "config/application.yml",
-            yaml + "spring.profiles.default: dev",
+            YAML + "spring.profiles.default: dev",
             "config/application-dev.yml",
             "a: 1"),
         Map.of("config/application.properties", NAME));
+  }
+
+  private static String document(String profile, int port) {
+    return "---\nspring.config.activate.on-profile: %s\nport: %s\n".formatted(profile, port);
   }
 
   @ParameterizedTest
@@ -116,6 +120,14 @@ class InitCommandTests {
     assertThat(loaded("", TEST, MAIN)).containsAllEntriesOf(tests);
     assertThat(unchangedBy(FIRST, 0)).startsWith("Nothing to change.");
     unchangedBy("--profiles prod --apply", 0);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("furtherLayouts")
+  void addsOnlyItsPropertiesAndOnlyOnceInFurtherCases(Map<String, String> files)
+      throws IOException {
+    addsOnlyItsPropertiesAndOnlyOnce(files);
   }
 
   @Test

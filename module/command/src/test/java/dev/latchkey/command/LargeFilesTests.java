@@ -52,13 +52,19 @@ class LargeFilesTests {
     }
   }
 
-  @Test
-  void readsALargeConfigurationFile() {
+  @ParameterizedTest
+  @ValueSource(ints = 450_000) // more than the 5 MB that audit reads
+  void readsALargeConfigurationFile(int lines) {
     shop.resource(
-        "application-prod.properties",
-        "# a comment\n".repeat(1_000_000) + "a=${vault@secret/last#a}");
+        "application-prod.properties", "# a comment\n".repeat(lines) + "a=${vault@secret/last#a}");
 
     assertThat(run("policy --profiles prod").out()).contains("secret/data/last");
+  }
+
+  @Tag("thorough")
+  @Test
+  void readsAMillionLines() {
+    readsALargeConfigurationFile(1_000_000);
   }
 
   @Test

@@ -741,26 +741,34 @@ class MigrateCommandTests {
     write("application.yml", "shop.entry: ENC(%s)".formatted(jasypt.encrypt(CANARY)));
   }
 
-  @Test
-  void resumesAfterBeingKilledAfterAnyWrite() throws Exception {
+  /** The kill comes between two paths, or between two files. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void resumesAfterBeingKilledAfterAWrite(int writes) throws Exception {
     write("application-eu.properties", "eu.password=3uro");
     Map<String, String> before = configuration("eu", "prod");
     Path original = project;
     copy(original, "uninterrupted");
-    assertThat(migrate("--apply").err()).isEmpty();
+    Run whole = migrate("--apply");
+    assertThat(whole.err()).isEmpty();
+    assertThat(whole.out().lines().filter(line -> line.matches("(Wrote|Changed) .*")))
+        .as("three paths and two files")
+        .hasSize(5);
     List<String> uninterrupted = texts();
 
-    int writes = 0;
-    copy(original, "killed-1");
-    while (isKilledAfter(writes + 1)) {
-      writes++;
-      assertThat(migrate("--apply").err()).as("after write %d", writes).isEmpty();
-      assertThat(texts()).isEqualTo(uninterrupted);
-      assertThat(configuration("eu", "prod")).isEqualTo(before);
-      copy(original, "killed-" + (writes + 1));
-    }
+    copy(original, "killed");
+    assertThat(isKilledAfter(writes)).isTrue();
 
-    assertThat(writes).as("three paths and two files").isEqualTo(5);
+    assertThat(migrate("--apply").err()).isEmpty();
+    assertThat(texts()).isEqualTo(uninterrupted);
+    assertThat(configuration("eu", "prod")).isEqualTo(before);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 5})
+  void resumesAfterBeingKilledAfterAWriteInFurtherCases(int writes) throws Exception {
+    resumesAfterBeingKilledAfterAWrite(writes);
   }
 
   /** Continues with a copy of a project that has a store of its own. */

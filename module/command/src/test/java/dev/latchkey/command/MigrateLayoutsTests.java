@@ -194,6 +194,14 @@ class MigrateLayoutsTests {
     return Stream.of(
         build("app/pom.xml", "<project>" + parent + "</project>"),
         build(
+            "app/build.gradle",
+            "plugins {\n// id 'org.springframework.boot' version '1.5.0'\n"
+                + "id 'org.springframework.boot' version '%s'\n}\nversion = '0.0.1'"));
+  }
+
+  static Stream<Arguments> furtherBuilds() {
+    return Stream.of(
+        build(
             "app/pom.xml",
             "<project><parent><artifactId>company</artifactId><relativePath/></parent>"
                 + "<properties><spring-boot.version>%s</spring-boot.version></properties></project>"),
@@ -211,10 +219,6 @@ class MigrateLayoutsTests {
                 + "<dependencyManagement><dependencies><dependency><version>${boot}</version>"
                 + BOOT
                 + "</dependency></dependencies></dependencyManagement></project>"),
-        build(
-            "app/build.gradle",
-            "plugins {\n// id 'org.springframework.boot' version '1.5.0'\n"
-                + "id 'org.springframework.boot' version '%s'\n}\nversion = '0.0.1'"),
         build(
             "app/build.gradle.kts",
             "plugins { id(\"org.springframework.boot\") }\nversion = \"0.0.1\"",
@@ -256,6 +260,13 @@ class MigrateLayoutsTests {
     assertThat(app.resource("application.properties")).content().contains(SECRET);
     write(files, "4.0.0-M1");
     assertThat(run(app, "migrate").out()).contains("--apply").doesNotContain("Spring Boot");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("furtherBuilds")
+  void changesNothingIfSpringBootCannotUseTheStarterInFurtherCases(List<String> files) {
+    changesNothingIfSpringBootCannotUseTheStarter(files);
   }
 
   @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * After each step of Latchkey's advice, a table accepts, rejects, finds and locks what its plain
@@ -24,12 +25,10 @@ class FollowingAdviceIntegrationTests {
   private static final List<String> FEW =
       List.of(
           "postgresql-16-flyway-guide_and_back-2000",
-          "postgresql-1-flyway-with_a_late_next_column-200",
           "mysql-36-liquibase-guide_and_back-2000",
           "postgresql-33-liquibase-without_the_second_migration-200",
           "postgresql-2-flyway-with_a_pause-200",
-          "mysql-1-liquibase-with_a_duplicate_in_the_pause-200",
-          "mysql-2-flyway-with_late_case_folding-200");
+          "mysql-1-liquibase-with_a_duplicate_in_the_pause-200");
 
   @TempDir private Path directory;
 
@@ -53,6 +52,17 @@ class FollowingAdviceIntegrationTests {
   @MethodSource("few")
   void behavesLikeItsTwin(String scenario) throws IOException {
     Scenario.named(scenario).verify(directory);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "postgresql-1-flyway-with_a_late_next_column-200",
+        "mysql-2-flyway-with_late_case_folding-200"
+      })
+  void behavesLikeItsTwinOnADetour(String scenario) throws IOException {
+    behavesLikeItsTwin(scenario);
   }
 
   @Tag("thorough")
