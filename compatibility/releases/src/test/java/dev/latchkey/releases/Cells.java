@@ -7,6 +7,7 @@ import com.google.crypto.tink.Aead;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -27,18 +28,22 @@ record Cells(JdbcTemplate database, Aead aead) {
     List<String> tables = tables();
     for (String table : tables) {
       Map<String, Object> row = database.queryForMap("select * from " + table);
+      // A failed decryption is slow, and most cells are bound to their own table.
+      List<String> candidates = new ArrayList<>(tables);
+      Collections.swap(candidates, 0, tables.indexOf(table));
       row.forEach(
           (column, value) -> {
             String cell = table + "." + column;
             if (value instanceof byte[] index && column.endsWith("_INDEX")) {
               cells.put(cell, HexFormat.of().formatHex(index));
             } else if (value instanceof byte[] bytes) {
-              cells.put(cell, "bytes " + open(bytes, column, row, tables));
+              cells.put(cell, "bytes " + open(bytes, column, row, candidates));
             } else if (value instanceof String text && text.startsWith("lk:")) {
               cells.put(
                   cell,
                   "text "
-                      + open(Base64.getDecoder().decode(text.substring(3)), column, row, tables));
+                      + open(
+                          Base64.getDecoder().decode(text.substring(3)), column, row, candidates));
             }
           });
     }
@@ -50,11 +55,12 @@ record Cells(JdbcTemplate database, Aead aead) {
       byte[] ciphertext, String column, Map<String, Object> row, List<String> tables) {
     List<String> bindings = new ArrayList<>(List.of(""));
     row.values().forEach(value -> bindings.add("\0" + value));
-    List<String> names = new ArrayList<>(List.of("payment"));
+    List<String> names = new ArrayList<>();
     for (String table : tables) {
       String qualified = table.replace("\"", "");
-      names.addAll(List.of(qualified, qualified.substring(qualified.indexOf('.') + 1)));
+      names.addAll(List.of(qualified.substring(qualified.indexOf('.') + 1), qualified));
     }
+    names.add("payment");
     for (String table : names) {
       for (String binding : bindings) {
         String data = (table + "\0" + column).toLowerCase(Locale.ROOT) + binding;

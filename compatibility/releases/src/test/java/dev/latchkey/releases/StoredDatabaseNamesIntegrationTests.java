@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.releases.members.DatabaseNameRecording;
 import dev.latchkey.releases.stores.Store;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +28,8 @@ class StoredDatabaseNamesIntegrationTests {
   void namesTheDatabaseOfTheReleaseWhenItRunsOnAnother(Recording recording, @TempDir Path work)
       throws Exception {
     String recorded = "database postgres of server " + recording.lines("server.txt").get(0);
+    String another = PostgresServer.shared().url() + "?user=postgres";
     try (Store store = recording.load(work);
-        EmbeddedPostgres another = EmbeddedPostgres.start();
         ConfigurableApplicationContext application =
             DatabaseNameRecording.countOn(another, store.arguments())) {
       RotationEndpoint endpoint = application.getBean(RotationEndpoint.class);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
@@ -64,7 +65,7 @@ class StoredTenantsTests {
   void resumesAJobInTheTenantWhereItStopped(Recording recording) throws Exception {
     Set<Long> visited = ConcurrentHashMap.newKeySet();
     SpringApplication definition = TenantApplication.create("tenants");
-    definition.setDefaultProperties(Recording.RESUME_JOBS_SOON);
+    definition.setDefaultProperties(Map.of("latchkey.refresh.interval", "500ms"));
     definition.addInitializers(
         context ->
             context.getBeanFactory().registerSingleton("observer", (LongConsumer) visited::add));

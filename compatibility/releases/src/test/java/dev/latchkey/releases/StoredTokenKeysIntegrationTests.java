@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +88,26 @@ class StoredTokenKeysIntegrationTests {
   @MethodSource("recordings")
   void signsWithTheStoredKeysAndAcceptsTheirTokensAfterARotation(
       Recording recording, @TempDir Path work) throws Exception {
+    signAndRotate(recording, work, Set.of("secret", "named", "remote"));
+  }
+
+  /** Generating an RSA key takes seconds. */
+  @Test
+  void acceptsTheTokensOfTheFirstImportedRsaKeyAfterARotation(@TempDir Path work) throws Exception {
+    signAndRotate(new Recording("858679b6", "tokens-embedded"), work, Set.of("unnamed"));
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("recordings")
+  void acceptsTheTokensOfEachStoredRsaKeyAfterARotation(Recording recording, @TempDir Path work)
+      throws Exception {
+    signAndRotate(recording, work, Set.of("unnamed"));
+  }
+
+  /** Signs and verifies with every keyset, also with those that it does not rotate. */
+  private static void signAndRotate(Recording recording, Path work, Set<String> rotating)
+      throws Exception {
     JsonNode tokens = JsonMapper.shared().readTree(recording.file("tokens.json"));
     try (Store store = recording.load(work);
         ConfigurableApplicationContext application =
@@ -94,7 +116,9 @@ class StoredTokenKeysIntegrationTests {
           .hasSize(2);
       for (String keyset : TokenKeysApplication.KEYSETS) {
         String before = sign(application, keyset);
-        application.getBean(RotationEndpoint.class).perform(keyset, "rotate", null, true);
+        if (rotating.contains(keyset)) {
+          application.getBean(RotationEndpoint.class).perform(keyset, "rotate", null, true);
+        }
 
         for (String token :
             List.of(tokens.get(keyset).asString(), before, sign(application, keyset))) {

@@ -17,7 +17,8 @@ public final class DatabaseNameRecording {
   /** Takes a step, which it ignores, the directory of the recording, and the store's properties. */
   public static void main(String[] arguments) throws IOException {
     try (EmbeddedPostgres server = EmbeddedPostgres.start();
-        ConfigurableApplicationContext application = countOn(server, arguments)) {
+        ConfigurableApplicationContext application =
+            countOn(server.getJdbcUrl("postgres", "postgres"), arguments)) {
       Files.write(
           Path.of(arguments[1], "server.txt"),
           application
@@ -27,15 +28,10 @@ public final class DatabaseNameRecording {
   }
 
   /** Starts the application on an empty database, and counts its rows. */
-  public static ConfigurableApplicationContext countOn(
-      EmbeddedPostgres server, String... arguments) {
+  public static ConfigurableApplicationContext countOn(String url, String... arguments) {
     ConfigurableApplicationContext application =
         MemberApplication.start(
-            Map.of(
-                "spring.jpa.hibernate.ddl-auto",
-                "create",
-                "spring.datasource.url",
-                server.getJdbcUrl("postgres", "postgres")),
+            Map.of("spring.jpa.hibernate.ddl-auto", "create", "spring.datasource.url", url),
             arguments);
     application.getBean(RotationEndpoint.class).perform("emails", "count", null, null);
     return application;
