@@ -20,7 +20,9 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -36,14 +38,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.hibernate.SessionFactory;
-import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -58,6 +58,7 @@ class MovingPlaintextIntegrationTests {
 
   private static final int ROWS = Integer.getInteger("latchkey.test.rows", 2_000);
   private static final int THREADS = 4;
+  private static final String STARTED = "started";
 
   /** The heap is measured as often as that, if there are so many rows. */
   private static final int MEASURED_ROWS = 200_000;
@@ -83,22 +84,6 @@ class MovingPlaintextIntegrationTests {
 
   private record Database(String url, String user, String bytes, String numbers) {}
 
-  static Stream<Named<Database>> databases() {
-    return Stream.of(
-        Named.of(
-            "PostgreSQL",
-            new Database(
-                PostgresServer.shared().url(),
-                "postgres",
-                "bytea",
-                "generate_series(1, %d) as rows(id)")),
-        Named.of(
-            "H2",
-            new Database(
-                "jdbc:h2:file:%s/rows;AUTO_SERVER=TRUE;LOCK_TIMEOUT=60000",
-                "sa", "varbinary(255)", "system_range(1, %d) as rows(id)")));
-  }
-
   /** How often each name has changed, since names would fill the heap. */
   private final int[] changes = new int[ROWS + 1];
 
@@ -107,9 +92,28 @@ class MovingPlaintextIntegrationTests {
   private volatile boolean indexed;
   private volatile boolean done;
 
-  @ParameterizedTest
-  @MethodSource("databases")
-  void losesNothing(Database database, @TempDir Path directory) throws Exception {
+  @Test
+  void losesNothingOnPostgreSql(@TempDir Path directory) throws Exception {
+    losesNothing(
+        new Database(
+            PostgresServer.shared().url(),
+            "postgres",
+            "bytea",
+            "generate_series(1, %d) as rows(id)"),
+        directory);
+  }
+
+  @Test
+  @Tag("thorough")
+  void losesNothingOnH2(@TempDir Path directory) throws Exception {
+    losesNothing(
+        new Database(
+            "jdbc:h2:file:%s/rows;AUTO_SERVER=TRUE;LOCK_TIMEOUT=60000",
+            "sa", "varbinary(255)", "system_range(1, %d) as rows(id)"),
+        directory);
+  }
+
+  private void losesNothing(Database database, Path directory) throws Exception {
     String url = database.url.formatted(directory);
     JdbcClient jdbc = JdbcClient.create(new DriverManagerDataSource(url, database.user, ""));
     jdbc.sql(
@@ -128,11 +132,21 @@ class MovingPlaintextIntegrationTests {
           ExecutorService users = Executors.newFixedThreadPool(THREADS);
           try {
             List<Future<?>> working = new ArrayList<>();
-            for (int i = 0; i < THREADS; i++) {
-              int thread = i;
-              working.add(users.submit(() -> work(thread, surviving)));
+            Process other = startOther(url, database.user, directory);
+            try {
+              // Traffic would compete with its startup for the processor.
+              Awaitility.await()
+                  .atMost(Duration.ofMinutes(3))
+                  .until(() -> Files.exists(directory.resolve(STARTED)) || !other.isAlive());
+              for (int i = 0; i < THREADS; i++) {
+                int thread = i;
+                working.add(users.submit(() -> work(thread, surviving)));
+              }
+              awaitWritesInProgress(working);
+              killDuringItsRun(other, surviving);
+            } finally {
+              other.destroyForcibly();
             }
-            startAndKill(surviving, url, database.user, directory.toString());
             await(
                 "patients",
                 surviving,
@@ -179,23 +193,25 @@ class MovingPlaintextIntegrationTests {
         .until(() -> hasWritten.size() == THREADS || working.stream().anyMatch(Future::isDone));
   }
 
-  /** Kills another instance that cannot complete, since the last row is locked. */
-  private void startAndKill(ApplicationContext surviving, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>();
+  /** Starts another instance, which requests the run when it reads a byte. */
+  private static Process startOther(String url, String user, Path directory) throws IOException {
+    return JavaProcess.of(
+            MovingPlaintextIntegrationTests.class.getName(), url, user, directory.toString())
+        .redirectOutput(Path.of("target", "moving-instance.log").toFile())
+        .redirectError(ProcessBuilder.Redirect.INHERIT)
+        .start();
+  }
 
-    command.add(MovingPlaintextIntegrationTests.class.getName());
-    command.addAll(List.of(arguments));
+  /** The instance cannot complete its run, since the last row is locked. */
+  private void killDuringItsRun(Process other, ApplicationContext surviving) throws Exception {
     try (Connection connection = surviving.getBean(DataSource.class).getConnection()) {
       connection.setAutoCommit(false);
       connection
           .createStatement()
           .execute("select 1 from patient where id = %d for update".formatted(ROWS + 1));
-      Process other =
-          JavaProcess.of(command)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start();
       try {
+        other.getOutputStream().write(1);
+        other.getOutputStream().flush();
         await("patients", surviving, status -> status.read() > 0);
         assertThat(keyset("patients", surviving).status().reencryption().instance())
             .endsWith("/" + other.pid());
@@ -211,8 +227,12 @@ class MovingPlaintextIntegrationTests {
     instance(arguments[0], arguments[1], Path.of(arguments[2]))
         .run(
             context -> {
-              keyset("patients", context).perform(KeyAction.REENCRYPT, null, false, "unknown");
-              new CountDownLatch(1).await();
+              Rotator patients = keyset("patients", context);
+              Files.createFile(Path.of(arguments[2], STARTED));
+              if (System.in.read() > 0) {
+                patients.perform(KeyAction.REENCRYPT, null, false, "unknown");
+                new CountDownLatch(1).await();
+              }
             });
   }
 

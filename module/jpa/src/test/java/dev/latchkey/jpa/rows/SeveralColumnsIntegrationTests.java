@@ -54,6 +54,7 @@ class SeveralColumnsIntegrationTests {
   @TempDir Path keys;
 
   private Schema schema;
+  private String[] settings = {};
 
   @Entity(name = "person")
   static class Person {
@@ -158,6 +159,10 @@ class SeveralColumnsIntegrationTests {
   @Test
   void takesTheStepsOfAUniqueIndexWithOneWriteEach() {
     create(Database.POSTGRESQL.create());
+    settings =
+        new String[] {
+          "latchkey.refresh.interval=200ms", "latchkey.keysets.index.rotation.propagation=1ms"
+        };
     run(
         Person.class,
         application -> {
@@ -328,6 +333,7 @@ class SeveralColumnsIntegrationTests {
     Application.run(
         Application.version(schema, keys, entity)
             .withPropertyValues("latchkey.fields.count-interval=0")
+            .withPropertyValues(settings)
             .withInitializer(context -> context.getBeanFactory().addBeanPostProcessor(watching)),
         application -> {
           if (entity == Person.class) { // else the first run of the index could meet the rows
