@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,7 +29,7 @@ class SmallHeapIntegrationTests {
           "'a', 'b', " + LARGE);
 
   @ParameterizedTest
-  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  @EnumSource(names = "POSTGRESQL")
   void completesWhenLargeValuesFollowShortOnes(Database database) throws Exception {
     String text = database == Database.POSTGRESQL ? "text" : "longtext";
     database.create(
@@ -58,6 +59,13 @@ class SmallHeapIntegrationTests {
                 .queryForList(
                     "select id from person where a not like 'lk:%' or b not like 'lk:%' or c is null"))
         .isEmpty();
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @EnumSource(names = "MARIADB")
+  void completesOnMariaDb(Database database) throws Exception {
+    completesWhenLargeValuesFollowShortOnes(database);
   }
 
   private static int insert(Database database, int last, int rows, String values) {

@@ -44,7 +44,13 @@ class AggregateTwinsIntegrationTests {
 
   @TestFactory
   Stream<DynamicTest> behaveAlikeOnPostgreSql() throws IOException {
-    return twins(Database.POSTGRESQL, IntStream.of(1, 2, 3, 4, 5, 6, 7, 8, 117), 1);
+    return twins(Database.POSTGRESQL, IntStream.of(1, 2, 3, 117), 1);
+  }
+
+  @TestFactory
+  @Tag("thorough")
+  Stream<DynamicTest> behaveAlikeWithFurtherSeeds() throws IOException {
+    return twins(Database.POSTGRESQL, IntStream.rangeClosed(4, 8), 1);
   }
 
   @TestFactory

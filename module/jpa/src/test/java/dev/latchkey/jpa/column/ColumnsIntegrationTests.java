@@ -33,6 +33,7 @@ import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.envers.Audited;
 import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,12 +120,9 @@ class ColumnsIntegrationTests {
       quoteCharacter = '`',
       textBlock =
           """
-          POSTGRESQL | varchar(255) check (body in ('OLD', 'NEW'))         | has a check constraint
           POSTGRESQL | varchar(20) default 'NEW' check (body ~ '^[A-Z]+$') | has room for 20 characters
-          H2         | varchar(255) check (body regexp '^[A-Z]{3}$')      | has a check constraint
           H2         | enum('OLD', 'NEW')                                  | which cannot store
           MARIADB    | varchar(255) check (body in ('OLD', 'NEW'))         | has a check constraint
-          MARIADB    | text, constraint known check (body in ('OLD'))      | has a check constraint
           LENIENT_MARIADB | enum('OLD', 'NEW') not null comment 'it''s'    | which cannot store
           """)
   void printsStatementsThatMakeAColumnSuitable(Database database, String column, String problem) {
@@ -145,6 +143,22 @@ class ColumnsIntegrationTests {
         });
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          POSTGRESQL | varchar(255) check (body in ('OLD', 'NEW'))         | has a check constraint
+          H2         | varchar(255) check (body regexp '^[A-Z]{3}$')      | has a check constraint
+          MARIADB    | text, constraint known check (body in ('OLD'))      | has a check constraint
+          """)
+  void printsStatementsForFurtherCheckConstraints(
+      Database database, String column, String problem) {
+    printsStatementsThatMakeAColumnSuitable(database, column, problem);
+  }
+
   @Test
   void replacesADomainWhoseConstraintRejectsCiphertexts() {
     Schema schema =
@@ -162,7 +176,7 @@ class ColumnsIntegrationTests {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void refusesAColumnToWhichAForeignKeyRefers(Database database, CapturedOutput output) {
     Schema schema =
         memos(database, "varchar(255) unique")
@@ -184,8 +198,15 @@ class ColumnsIntegrationTests {
     assertThat(output).contains("Column memo.body has a unique constraint");
   }
 
+  @Tag("thorough")
   @ParameterizedTest
-  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  @EnumSource(names = "H2")
+  void refusesAColumnToWhichAForeignKeyRefersOnH2(Database database, CapturedOutput output) {
+    refusesAColumnToWhichAForeignKeyRefers(database, output);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void keepsAForeignKeyThatFollowsTheCiphertext(Database database, CapturedOutput output) {
     Schema schema =
         memos(database, "varchar(255) unique")
@@ -205,6 +226,13 @@ class ColumnsIntegrationTests {
     assertThat(schema.text("select c.body from copy c join memo m on m.body = c.body"))
         .startsWith("lk:");
     assertThat(output).contains("Column memo.body is used by a foreign key that copies it");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @EnumSource(names = "H2")
+  void keepsAForeignKeyThatFollowsTheCiphertextOnH2(Database database, CapturedOutput output) {
+    keepsAForeignKeyThatFollowsTheCiphertext(database, output);
   }
 
   @Entity(name = "Memo")
@@ -435,7 +463,7 @@ class ColumnsIntegrationTests {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void createsColumnsForEveryValueOfTheDeclaredLength(Database database, CapturedOutput output) {
     Letter letter = new Letter();
     letter.address.street = "漢".repeat(255);
@@ -449,6 +477,14 @@ class ColumnsIntegrationTests {
               .isEqualTo(letter);
         });
     assertThat(output).doesNotContain("Other values are refused");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @EnumSource(names = "H2")
+  void createsColumnsForEveryValueOfTheDeclaredLengthOnH2(
+      Database database, CapturedOutput output) {
+    createsColumnsForEveryValueOfTheDeclaredLength(database, output);
   }
 
   @Entity(name = "Ticket")

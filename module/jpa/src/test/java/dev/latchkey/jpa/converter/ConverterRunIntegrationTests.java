@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.hibernate.annotations.SQLDelete;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,11 +130,21 @@ class ConverterRunIntegrationTests {
             "latchkey.fields.plaintext.payee.iban=" + mode);
   }
 
-  /** With a wrong key, about 400 of the 100,000 rows have valid padding. */
   @ParameterizedTest
   @EnumSource
   void changesNoByteWithAWrongKey(Habit habit, CapturedOutput output) {
-    seed(schema, 1, habit == Habit.RETURNS_ITS_INPUT ? 100_000 : 3_000, CONVERTER);
+    assertNoChangeWithAWrongKey(3_000, habit, output);
+  }
+
+  /** With a wrong key, about 400 of the 100,000 rows have valid padding. */
+  @Test
+  @Tag("thorough")
+  void changesNoByteOfALargeTableWithAWrongKey(CapturedOutput output) {
+    assertNoChangeWithAWrongKey(100_000, Habit.RETURNS_ITS_INPUT, output);
+  }
+
+  private void assertNoChangeWithAWrongKey(int rows, Habit habit, CapturedOutput output) {
+    seed(schema, 1, rows, CONVERTER);
     schema.execute(
         "insert into payee (id, email, iban) select -i, '', '' from generate_series(1, 300) i");
     String before = digest(schema);

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -511,6 +512,7 @@ class IndexStepsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void asksForAnotherRunWhenTheRunOfALostRotationIsStillStored() {
     schema.execute("alter table account drop column email_next");
     run(shared(store, OneColumnAccount.class), it -> it.save(oneColumn(1, "1@x")));
@@ -541,7 +543,7 @@ class IndexStepsIntegrationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = 2)
   void recoversAnIndexWithANextColumnFromBeforeItsSteps(int steps) {
     run(shared(store, Account.class), application -> save(application, 1));
     KeysetSnapshot backup = storedIndex();
@@ -579,6 +581,13 @@ class IndexStepsIntegrationTests {
                   });
           assertUniqueAndFound(application);
         });
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(ints = 1)
+  void recoversAnIndexWithANextColumnFromBeforeItsFirstStep(int steps) {
+    recoversAnIndexWithANextColumnFromBeforeItsSteps(steps);
   }
 
   private KeysetSnapshot storedIndex() {
@@ -636,6 +645,7 @@ class IndexStepsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void addsNoSpareWithoutTheEntityWhenTheIndexBecameUniqueAfterAnInstanceAsked() {
     schema.execute("drop index twin", "drop index account_email_index_idx");
     Link link = new Link();
@@ -667,6 +677,7 @@ class IndexStepsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void rotatesWhenTheStoresClockWasAheadDuringTheFirstRun() {
     clock.advance(Duration.ofDays(3650));
     run(
@@ -695,6 +706,7 @@ class IndexStepsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void replacesACompromisedKeyInMinutesWhenOnlyItsWriterKnewThatPollsShowIt() {
     run(
         shared(new ChangeMarks(), Account.class),

@@ -125,7 +125,7 @@ class NextColumnSchemaIntegrationTests {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void givesEachUniqueKeyItsTwins(Database database) throws SQLException {
     Schema schema = database.create();
     run(
@@ -168,6 +168,13 @@ class NextColumnSchemaIntegrationTests {
           .anyMatch(each -> each.contains("\"One Code\""))
           .anyMatch(each -> each.contains("\"One Code_next\""));
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @EnumSource(names = "H2")
+  void givesEachUniqueKeyItsTwinsOnH2(Database database) throws SQLException {
+    givesEachUniqueKeyItsTwins(database);
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.SQLDelete;
 import org.hibernate.annotations.UpdateTimestamp;
 import org.hibernate.envers.Audited;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,7 +109,7 @@ class NextColumnWritesIntegrationTests {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void writesBothColumns(Database database) {
     run(
         version(database.create(), Client.class, Firm.class, Guest.class, Patient.class),
@@ -122,6 +123,13 @@ class NextColumnWritesIntegrationTests {
           application.inTransaction(session -> session.remove(session.find(Guest.class, 1L)));
           rows.assertIndexes("guest", "email", "erased");
         });
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @EnumSource(names = "H2")
+  void writesBothColumnsOnH2(Database database) {
+    writesBothColumns(database);
   }
 
   private static void byEntities(Application application, Rows rows) {

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wherever {@code @Encrypted} cannot work, startup says so. */
+@Tag("slow")
 class IgnoredAnnotationTests {
 
   record Account(@Encrypted("customers") String iban) {}

@@ -31,6 +31,7 @@ import org.hibernate.annotations.OptimisticLockType;
 import org.hibernate.annotations.OptimisticLocking;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.YesNoConverter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,6 +42,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoC
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 
 /** What cannot be encrypted, and fails startup. */
+@Tag("slow")
 class RefusalTests {
 
   @Entity

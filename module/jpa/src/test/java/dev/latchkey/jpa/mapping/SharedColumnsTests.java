@@ -25,12 +25,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.annotations.ColumnTransformer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other mappings of an encrypted column, or of the one to which it is bound, lose no value. */
+@Tag("slow")
 class SharedColumnsTests {
 
   @Entity(name = "Owner")

@@ -26,6 +26,7 @@ import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.h2.util.DateTimeUtils;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,23 +56,38 @@ class ExistingValuesIntegrationTests {
     DateTimeUtils.resetCalendar();
   }
 
-  /**
-   * In the last time zone, Hibernate writes timestamps in another one than the JVM's. UTC, where
-   * the fewest things go wrong, is left to the thorough run, as is all but one zone of lenient
-   * MariaDB.
-   */
+  /** One time zone for each database. */
   static Stream<Arguments> setups() {
-    return Stream.of(Database.values())
-        .flatMap(
-            database ->
-                Stream.of(
-                        arguments(database, "UTC", List.of()),
-                        arguments(database, "Europe/Berlin", List.of()),
-                        arguments(
-                            database,
-                            "America/St_Johns",
-                            List.of("spring.jpa.properties.hibernate.jdbc.time_zone=UTC")))
-                    .skip(EVERY_ZONE ? 0 : database == Database.LENIENT_MARIADB ? 2 : 1));
+    return Stream.of(
+        inStJohns(Database.H2),
+        inBerlin(Database.POSTGRESQL),
+        inBerlin(Database.MARIADB),
+        inStJohns(Database.LENIENT_MARIADB));
+  }
+
+  /** UTC, where the fewest things go wrong, is left to the profile {@code thorough}. */
+  static Stream<Arguments> otherSetups() {
+    return Stream.concat(
+        Stream.of(
+            inBerlin(Database.H2),
+            inStJohns(Database.POSTGRESQL),
+            inStJohns(Database.MARIADB),
+            inBerlin(Database.LENIENT_MARIADB)),
+        Stream.of(Database.values())
+            .filter(database -> EVERY_ZONE)
+            .map(database -> arguments(database, "UTC", List.of())));
+  }
+
+  private static Arguments inBerlin(Database database) {
+    return arguments(database, "Europe/Berlin", List.of());
+  }
+
+  /** Hibernate writes timestamps in another time zone than the JVM's. */
+  private static Arguments inStJohns(Database database) {
+    return arguments(
+        database,
+        "America/St_Johns",
+        List.of("spring.jpa.properties.hibernate.jdbc.time_zone=UTC"));
   }
 
   @ParameterizedTest
@@ -128,6 +144,14 @@ class ExistingValuesIntegrationTests {
           assertThat(firstRow(schema, "*").values())
               .noneMatch(stored -> String.valueOf(stored).startsWith("lk:"));
         });
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("otherSetups")
+  void keepsEveryValueInOtherTimeZones(
+      Database database, String zone, List<String> settings, @TempDir Path keys) {
+    keepsEveryValue(database, zone, settings, keys);
   }
 
   private static Map<String, Object> firstRow(Schema schema, String columns) {

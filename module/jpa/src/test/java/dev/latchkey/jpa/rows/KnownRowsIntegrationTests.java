@@ -243,13 +243,21 @@ class KnownRowsIntegrationTests {
 
   /** The trigger interrupts the run shortly before its end. */
   @ParameterizedTest
-  @CsvSource({"id > 2989, false", "true, true", "id <= 1400 or id > 2989, false"})
+  @CsvSource({"id > 2989, false", "true, true"})
   void refusesDuringARunOnlyIfThatRunFillsTheIndex(String lacking, boolean isRefused) {
     assertDuringARun("email_index = null where " + lacking, isRefused);
   }
 
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource("id <= 1400 or id > 2989, false")
+  void refusesNothingDuringARunWhenMostRowsHadAnIndex(String lacking, boolean isRefused) {
+    refusesDuringARunOnlyIfThatRunFillsTheIndex(lacking, isRefused);
+  }
+
   /** Such a run changes every index that it reads, as after a change of the normalization. */
   @Test
+  @Tag("thorough")
   void letsAStrayRowStopNoSearchWhileARunComputesAllIndexesAgain() {
     assertDuringARun(
         "email_index = case when id < 3000 then overlay(email_index placing 'other' from 6) end",
@@ -288,13 +296,25 @@ class KnownRowsIntegrationTests {
           """
     5000  | email_index = null where id > 4989                | false | index-missing
     1000  | email_index = null where id > 1                   | true  | index-missing
-    1000  | email_index = null, email = 'plain'               | true  | plaintext-refused
     1000  | email_index = null, email = 'plain' where id > 3  | true  | plaintext-refused
-    15    | email_index = null, email = 'plain' where id > 3  | false | plaintext-refused
-    1     | email_index = null, email = 'plain'               | false | plaintext-refused
     """)
   void decidesAlikeBeforeAndAfterARestart(int rows, String damage, boolean isRefused, String kind) {
     assertAlike(rows, damage, isRefused, kind, restarted -> {});
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+    1000  | email_index = null, email = 'plain'               | true  | plaintext-refused
+    15    | email_index = null, email = 'plain' where id > 3  | false | plaintext-refused
+    1     | email_index = null, email = 'plain'               | false | plaintext-refused
+    """)
+  void decidesAlikeInFurtherCases(int rows, String damage, boolean isRefused, String kind) {
+    decidesAlikeBeforeAndAfterARestart(rows, damage, isRefused, kind);
   }
 
   private void assertAlike(

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,13 +45,7 @@ class RoutedSearchIntegrationTests {
 
   /** The twin has the rows of both tenants in one table. */
   @ParameterizedTest
-  @CsvSource({
-    "3, 12, true, false",
-    "200, 150, true, false",
-    "100, 150, true, true",
-    "30, 1, false, false",
-    "30, 31, false, true"
-  })
+  @CsvSource({"200, 150, true, false", "30, 31, false, true"})
   void refusesOnlyWhatOneTableWithAllRowsWouldRefuse(
       int sound, int unindexed, boolean isPlaintext, boolean isRefused) {
     run(
@@ -78,6 +73,14 @@ class RoutedSearchIntegrationTests {
     run(
         Application.version(old, keys, Login.class),
         twin -> assertThat(refuses(twin)).isEqualTo(isRefused));
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({"3, 12, true, false", "100, 150, true, true", "30, 1, false, false"})
+  void decidesAsOneTableWouldInFurtherCases(
+      int sound, int unindexed, boolean isPlaintext, boolean isRefused) {
+    refusesOnlyWhatOneTableWithAllRowsWouldRefuse(sound, unindexed, isPlaintext, isRefused);
   }
 
   @Test

@@ -22,10 +22,12 @@ import org.hibernate.envers.AuditReaderFactory;
 import org.hibernate.envers.Audited;
 import org.hibernate.envers.query.AuditEntity;
 import org.hibernate.stat.Statistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What a search refuses, and how it treats rotations and the query cache. */
+@Tag("slow")
 class SearchLimitsTests {
 
   record Card(String number) {}

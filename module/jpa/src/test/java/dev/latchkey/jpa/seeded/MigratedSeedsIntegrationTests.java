@@ -9,6 +9,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class MigratedSeedsIntegrationTests {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({"flyway, memory", "flyway, file", "liquibase, memory", "liquibase, file"})
+  @CsvSource({"flyway, memory", "liquibase, file"})
   void findsSeededRowsInTestsAndInDevelopment(String tool, String store) {
     try (ConfigurableApplicationContext application = start(tool, store)) {
       Accounts accounts = application.getBean(Accounts.class);
@@ -46,6 +47,13 @@ class MigratedSeedsIntegrationTests {
       jdbc.sql("insert into account (id, email) values (4, 'later@example.com')").update();
       assertThat(accounts.findByEmail("later@example.com").map(it -> it.id)).hasValue(4L);
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({"flyway, file", "liquibase, memory"})
+  void findsSeededRowsWithTheOtherStore(String tool, String store) {
+    findsSeededRowsInTestsAndInDevelopment(tool, store);
   }
 
   private ConfigurableApplicationContext start(String tool, String store) {

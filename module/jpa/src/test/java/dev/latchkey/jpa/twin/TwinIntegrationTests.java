@@ -22,14 +22,14 @@ class TwinIntegrationTests {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @ValueSource(longs = 1)
   void behavesLikeAPlainAttribute(long seed) throws IOException {
     Experiment.on(Database.POSTGRESQL, seed).assertNoDifference(directory);
   }
 
   static LongStream seeds() {
-    long first = Long.getLong("twin.first", 3);
-    return LongStream.range(first, first + Long.getLong("twin.seeds", 8));
+    long first = Long.getLong("twin.first", 2);
+    return LongStream.range(first, first + Long.getLong("twin.seeds", 9));
   }
 
   @Tag("thorough")

@@ -19,15 +19,7 @@ class DoubtfulRowsTests {
   private static final int ROWS = 2_000;
 
   @ParameterizedTest
-  @CsvSource({
-    "CTR,UTF-8,1,80",
-    "CTR,UTF-8,3,50",
-    "CTR,ISO-8859-1,4,80",
-    "CTR,UTF-8,16,0",
-    "CBC,ISO-8859-1,9,0",
-    "CBC,UTF-8,3,0",
-    "GCM,UTF-8,3,0"
-  })
+  @CsvSource({"CTR,UTF-8,1,80", "CBC,ISO-8859-1,9,0", "GCM,UTF-8,3,0"})
   void leavesEveryRowOfAnotherKeyAndFewOthers(String mode, String charset, int length, int margin) {
     for (int size : List.of(30, 1_000)) {
       IntPredicate block = id -> id >= 500 && id < 500 + size;
@@ -40,6 +32,14 @@ class DoubtfulRowsTests {
         List.<IntPredicate>of(id -> id % 2 == 0, id -> id % 4 == 0, id -> id % 5 != 0)) {
       assertThat(left(mode, charset, id -> digits(id, length), mixed)).containsAll(ids(mixed));
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({"CTR,UTF-8,3,50", "CTR,ISO-8859-1,4,80", "CTR,UTF-8,16,0", "CBC,UTF-8,3,0"})
+  void leavesEveryRowOfAnotherKeyWithOtherLengthsAndCharsets(
+      String mode, String charset, int length, int margin) {
+    leavesEveryRowOfAnotherKeyAndFewOthers(mode, charset, length, margin);
   }
 
   @ParameterizedTest

@@ -49,7 +49,7 @@ class NullTextsTests {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"CBC,ISO-8859-1", "CBC,UTF-8", "CTR,ISO-8859-1", "CTR,UTF-8", "GCM,UTF-8"})
+  @CsvSource({"CBC,ISO-8859-1", "CTR,UTF-8", "GCM,UTF-8"})
   void leavesEveryRowOfAnotherKeyAlthoughItsFailuresLookLikeNull(String mode, String charset) {
     OldCipher own = new OldCipher(mode, charset, 1);
     OldCipher other = new OldCipher(mode, charset, 2);
@@ -63,6 +63,13 @@ class NullTextsTests {
 
       assertThat(rows.finish()).hasSize(3_000);
     }
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({"CBC,UTF-8", "CTR,ISO-8859-1"})
+  void leavesEveryRowOfAnotherKeyWithTheOtherCharset(String mode, String charset) {
+    leavesEveryRowOfAnotherKeyAlthoughItsFailuresLookLikeNull(mode, charset);
   }
 
   @Test
