@@ -57,7 +57,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
     return "Invocation";
   }
 
-  /** All that a subcommand inherits from the root. */
+  /** The one option that a subcommand inherits from the root. */
   public static final class Help {
     @Option(
         names = {"-h", "--help"},
