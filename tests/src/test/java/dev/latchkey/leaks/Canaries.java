@@ -8,16 +8,18 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Values that must not appear on any surface, in any encoding. */
 final class Canaries {
 
   /** The form of the server's tokens. */
-  private static final Pattern TOKEN = Pattern.compile("(?<![\\w.])[sbr]\\.[A-Za-z0-9]{24,}");
+  private static final Pattern TOKEN = Pattern.compile("[sbr](?<![\\w.].)\\.[A-Za-z0-9]{24,}");
 
   private final Map<String, String> labels = new ConcurrentHashMap<>();
 
@@ -57,16 +59,29 @@ final class Canaries {
     return all.substring(offset == 0 ? 0 : offset + 1, shifted.length * 8 / 6);
   }
 
-  /** The labels of the canaries in a text. */
+  /** The labels of the canaries in a text, in one pass, since a log has many megabytes. */
   Set<String> in(String text) {
+    String[][] byBeginning = new String[1 << 16][];
+    labels.keySet().stream()
+        .collect(Collectors.groupingBy(spelling -> beginning(spelling, 0)))
+        .forEach((index, spellings) -> byBeginning[index] = spellings.toArray(String[]::new));
     Set<String> found = new TreeSet<>();
-    labels.forEach(
-        (spelling, label) -> {
-          if (!found.contains(label) && text.contains(spelling)) {
-            found.add(label);
+    for (int at = 0; at < text.length() - 1; at++) {
+      String[] spellings = byBeginning[beginning(text, at)];
+      if (spellings != null) {
+        for (String spelling : spellings) {
+          if (text.startsWith(spelling, at)) {
+            found.add(Objects.requireNonNull(labels.get(spelling)));
           }
-        });
+        }
+      }
+    }
     TOKEN.matcher(text).results().forEach(token -> found.add("token"));
     return found;
+  }
+
+  /** A hash of two characters. */
+  private static int beginning(String text, int at) {
+    return ((text.charAt(at) << 8) ^ text.charAt(at + 1)) & 0xffff;
   }
 }
