@@ -78,6 +78,7 @@ class AheadOfTimeIntegrationTests {
         .contains("Encrypted with the primary key: true")
         .contains("Decrypted data, ahead of time: true")
         .contains("CN=localhost from the development CA")
+        .contains("And for the pool: true", "And as a rotating secret: true")
         .doesNotContain("is not eligible for getting processed");
     assertThat(run.exitCode).isZero();
     assertThat(directory.resolve("store")).isDirectory();
@@ -87,11 +88,6 @@ class AheadOfTimeIntegrationTests {
   @Tag("thorough") // starts a process of its own
   void resolvesReferencesInBeanDefinitionsWhenItRuns() throws Exception {
     assertThat(run().output).contains("In a bean definition too: true");
-  }
-
-  @Test
-  void givesPoolsTheirSecretsWhenItRuns() throws Exception {
-    assertThat(run().output).contains("And for the pool: true", "And as a rotating secret: true");
   }
 
   @Test
