@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -248,11 +249,32 @@ class StoresAndKmsIntegrationTests {
                     .hasMessageNotContaining("canary"));
   }
 
-  /** The store and the KMS of one application erase destroyed keys together. */
+  /** Each store and each KMS. */
   @Nested
   @ParameterizedClass
-  @EnumSource
-  class ErasureTests extends KeysetErasureContract {
+  @EnumSource(names = {"FILE_FILE", "VAULT_TRANSIT", "JDBC_AWS", "FILE_PKCS11", "JDBC_FILE"})
+  class ErasureTests extends Erasure {
+
+    ErasureTests(Pair pair) {
+      super(pair);
+    }
+  }
+
+  @Nested
+  @Tag("thorough")
+  @ParameterizedClass
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"FILE_FILE", "VAULT_TRANSIT", "JDBC_AWS", "FILE_PKCS11", "JDBC_FILE"})
+  class ErasureInOtherPairsTests extends Erasure {
+
+    ErasureInOtherPairsTests(Pair pair) {
+      super(pair);
+    }
+  }
+
+  /** The store and the KMS of one application erase destroyed keys together. */
+  abstract static class Erasure extends KeysetErasureContract {
 
     private static final Pattern DELETION =
         Pattern.compile(
@@ -263,7 +285,7 @@ class StoresAndKmsIntegrationTests {
     private final Backend backend;
 
     /** An extension can report a missing server here, but not in a class invocation's callback. */
-    ErasureTests(Pair pair) {
+    Erasure(Pair pair) {
       if (!context.isActive()) {
         open(pair);
       }
