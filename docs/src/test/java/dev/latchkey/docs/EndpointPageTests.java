@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,11 @@ class EndpointPageTests {
   private static final Page PAGE = Page.of("docs/reference/endpoint.md");
 
   private static final Page METERS = Page.of("docs/reference/meters.md");
+
+  @AfterAll
+  static void stop() {
+    EndpointRequestor.stop();
+  }
 
   @Test
   void showsTheFieldsOfTheOverview() {

@@ -47,9 +47,20 @@ class ResourceServerTests {
   private final HttpClient http = HttpClient.newHttpClient();
 
   @ParameterizedTest
-  @CsvSource({"JWT_ES256, 20", "JWT_ES256_RAW, 3"})
+  @CsvSource("JWT_ES256, 20")
   void acceptsTokensAcrossRotationsAndRejectsThoseOfCompromisedKeys(String template, int rotations)
       throws Exception {
+    rotateAndCompromise(template, rotations);
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @CsvSource("JWT_ES256_RAW, 3")
+  void doesTheSameWithRawKeys(String template, int rotations) throws Exception {
+    rotateAndCompromise(template, rotations);
+  }
+
+  private void rotateAndCompromise(String template, int rotations) throws Exception {
     try (ConfigurableApplicationContext issuer = issuer(template);
         ConfigurableApplicationContext resources = resourceServer(issuer)) {
       Cache kept = resources.getBean(Cache.class);

@@ -21,6 +21,11 @@ final class SnippetCompiler {
   private static final StandardJavaFileManager FILES =
       COMPILER.getStandardFileManager(null, null, null);
 
+  static {
+    // as an option of each task, the class path would be read again
+    FILES.handleOption("-cp", List.of(System.getProperty("java.class.path")).iterator());
+  }
+
   private final Path output;
 
   SnippetCompiler(Path output) {
@@ -35,12 +40,7 @@ final class SnippetCompiler {
             null,
             FILES,
             diagnostics,
-            List.of(
-                "-proc:none",
-                "-d",
-                output.toString(),
-                "-cp",
-                System.getProperty("java.class.path")),
+            List.of("-proc:none", "-d", output.toString()),
             null,
             List.of(new Source(snippet)))
         .call();

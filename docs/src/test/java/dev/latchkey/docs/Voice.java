@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,20 +39,32 @@ final class Voice {
 
   /** Returns the files below the root that hold texts for people. */
   static List<Path> files(Path root) {
-    try (Stream<Path> files = Files.walk(root)) {
+    try (Stream<Path> files = below(root)) {
       return files
           .filter(
               file -> READ.matcher(root.relativize(file).toString().replace('\\', '/')).matches())
           .filter(Files::isRegularFile)
           .sorted()
           .toList();
+    }
+  }
+
+  /** Does not enter the output of builds, which has most of the files. */
+  private static Stream<Path> below(Path path) {
+    if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      return Stream.of(path);
+    }
+    try {
+      return Files.list(path)
+          .filter(each -> !each.endsWith("target") && !each.endsWith(".git"))
+          .flatMap(Voice::below);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
   /** Returns a line for each expression in the file: where, which, what to say instead. */
-  static Stream<String> hits(Path root, Path file, List<Expression> expressions) {
+  static Stream<String> hits(Path root, Path file, ExpressionIndex index) {
     String content;
     try {
       content = Files.readString(file);
@@ -59,14 +72,15 @@ final class Voice {
       throw new UncheckedIOException(ex);
     }
     String text = SourceText.of(file.toString(), content);
-    boolean hasAny = anyOf(expressions).matcher(text).find();
     List<MatchResult> types =
         file.toString().endsWith(".java") ? SourceText.types(content).toList() : List.of();
-    return expressions.stream()
+    return Stream.concat(Stream.of(text), types.stream().map(it -> SourceText.words(it.group(1))))
+        .flatMap(index::candidates)
+        .distinct()
         .flatMap(
             expression ->
                 Stream.concat(
-                        hasAny ? expression.hits(text) : Stream.empty(),
+                        expression.hits(text),
                         types.stream()
                             .filter(type -> expression.isIn(SourceText.words(type.group(1)))))
                     .map(
@@ -77,18 +91,6 @@ final class Voice {
                                     line(content, hit.start()),
                                     hit.group().strip().replaceAll("\\s+", " "),
                                     expression.say())));
-  }
-
-  /**
-   * Most files have none of the expressions, and one search shows that much faster than many. Each
-   * begins with a word.
-   */
-  private static Pattern anyOf(List<Expression> expressions) {
-    return Pattern.compile(
-        expressions.stream()
-            .map(Expression::toString)
-            .collect(Collectors.joining("|", "\\b(?=\\w)(?:", ")")),
-        Pattern.CASE_INSENSITIVE);
   }
 
   private static long line(String content, int position) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class VoiceTests {
 
   private static final List<Expression> EXPRESSIONS = Voice.expressions();
+  private static final ExpressionIndex INDEX = new ExpressionIndex(EXPRESSIONS);
 
   static Stream<Expression> expressions() {
     return EXPRESSIONS.stream();
@@ -35,7 +36,7 @@ class VoiceTests {
     List<Path> files = Voice.files(Page.ROOT);
     assertThat(files).map(Page.ROOT::relativize).map(Path::toString).contains("README.md");
     assertThat(files).hasSizeGreaterThan(300);
-    assertThat(files.parallelStream().flatMap(file -> Voice.hits(Page.ROOT, file, EXPRESSIONS)))
+    assertThat(files.parallelStream().flatMap(file -> Voice.hits(Page.ROOT, file, INDEX)))
         .isEmpty();
   }
 
@@ -70,6 +71,7 @@ class VoiceTests {
     @MethodSource("dev.latchkey.docs.VoiceTests#expressions")
     void refuseTheirHitOnly(Expression expression) {
       assertThat(expression.isIn(expression.hit())).isTrue();
+      assertThat(INDEX.candidates(expression.hit())).contains(expression);
       assertThat(EXPRESSIONS).filteredOn(each -> each.isIn(expression.miss())).isEmpty();
     }
 
@@ -164,9 +166,7 @@ class VoiceTests {
       Path file = root.resolve(name);
       Files.createDirectories(file.getParent());
       Files.writeString(file, content);
-      return Voice.files(root).stream()
-          .flatMap(each -> Voice.hits(root, each, EXPRESSIONS))
-          .toList();
+      return Voice.files(root).stream().flatMap(each -> Voice.hits(root, each, INDEX)).toList();
     }
   }
 }
