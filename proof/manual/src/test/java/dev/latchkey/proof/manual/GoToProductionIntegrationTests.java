@@ -34,7 +34,6 @@ import org.springframework.web.client.RestClient;
 class GoToProductionIntegrationTests {
 
   private static final String ALICE = "alice@example.org";
-  private static final List<String> ENVIRONMENTS = List.of("staging", "prod");
   private static final String MASTER_KEY = "LATCHKEY_MASTER_KEY_FILE";
 
   private static final String PASSWORD = "SPRING_DATASOURCE_PASSWORD";
@@ -71,25 +70,31 @@ class GoToProductionIntegrationTests {
 
   @Test
   void reachesProductionWithoutAServer() throws Exception {
-    prepare(null);
+    prepare("guide_alone_", null);
+    followFor(List.of("prod"));
+  }
 
-    followForBothEnvironments();
+  @Test
+  @Tag("thorough") // EnvironmentsIntegrationTests have two environments too
+  void reachesStagingAndProductionWithoutAServer() throws Exception {
+    prepare("guide_sealed_", null);
+    followFor(List.of("staging", "prod"));
   }
 
   @Test
   @Tag("thorough") // starts the application in eight processes
   void reachesProductionWithVault() throws Exception {
     try (PrivateVault vault = PrivateVault.start(directory)) {
-      prepare(vault);
+      prepare("guide_vault_", vault);
       laptop.type("vault login -no-print " + vault.server().rootToken(), 0);
 
-      followForBothEnvironments();
+      followFor(List.of("staging", "prod"));
     }
   }
 
-  private void followForBothEnvironments() throws Exception {
+  private void followFor(List<String> environments) throws Exception {
     assertThat(guide.sections("prod").stream().mapToLong(this::commandsIn).sum()).isEqualTo(6);
-    for (String profile : ENVIRONMENTS) {
+    for (String profile : environments) {
       try (Machine server = new Machine(directory.resolve(profile))) {
         setVariables(profile, server);
         for (Page section : guide.sections(profile)) {
@@ -100,7 +105,7 @@ class GoToProductionIntegrationTests {
 
     assertThat(guide.printed.toString())
         .doesNotContain(ExistingProject.PASSWORD, ExistingProject.TOKEN_SECRET, "Warning");
-    for (String profile : ENVIRONMENTS) {
+    for (String profile : environments) {
       if (isSealed) {
         laptop.variables.put(MASTER_KEY, masterKey(profile).toString());
       }
@@ -108,7 +113,7 @@ class GoToProductionIntegrationTests {
       assertThat(guide.latchkey("latchkey secret list secret" + options).lines())
           .filteredOn(each -> !each.startsWith("secret/latchkey/"))
           .containsExactlyInAnyOrderElementsOf(
-              (isSealed ? List.of(profile) : ENVIRONMENTS)
+              (isSealed ? List.of(profile) : environments)
                   .stream().map("secret/shop/"::concat).toList());
       assertThat(
               guide
@@ -241,9 +246,9 @@ class GoToProductionIntegrationTests {
         .body(String.class);
   }
 
-  private void prepare(@Nullable PrivateVault vault) throws IOException {
+  private void prepare(String prefix, @Nullable PrivateVault vault) throws IOException {
     isSealed = vault == null;
-    prefix = isSealed ? "guide_sealed_" : "guide_vault_";
+    this.prefix = prefix;
     laptop = new Machine(directory.toRealPath().resolve("laptop"));
     project = new ExistingProject(laptop.directory);
     project.create(url("dev"));

@@ -21,6 +21,11 @@ final class Sources {
   private static final StandardJavaFileManager FILES =
       COMPILER.getStandardFileManager(null, null, null);
 
+  static {
+    // as an option of each task, the class path would be read again
+    FILES.handleOption("-cp", List.of(System.getProperty("java.class.path")).iterator());
+  }
+
   private Sources() {}
 
   /** Adds a file to the package {@code shop}. */
@@ -36,14 +41,7 @@ final class Sources {
 
   static Path compile(Path project, String output) throws IOException {
     Path classes = Files.createDirectories(project.resolve(output));
-    List<String> options =
-        List.of(
-            "-proc:none",
-            "-parameters",
-            "-d",
-            classes.toString(),
-            "-cp",
-            System.getProperty("java.class.path"));
+    List<String> options = List.of("-proc:none", "-parameters", "-d", classes.toString());
     StringWriter errors = new StringWriter();
     try (Stream<Path> files = Files.list(project.resolve("src/main/java/shop"))) {
       var sources = FILES.getJavaFileObjectsFromPaths(files.toList());
