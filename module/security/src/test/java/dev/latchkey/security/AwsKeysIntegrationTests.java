@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class AwsKeysIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void createsNoKeyInVainWhileNewKeysLag() throws Exception {
     aws.lag(Duration.ofMinutes(1), Duration.ofMinutes(3));
     startAll();
@@ -221,6 +223,7 @@ class AwsKeysIntegrationTests {
   /** The wait for a new key that lags would take five minutes. */
   @Test
   @Timeout(120)
+  @Tag("thorough")
   void answersACompromiseWhileCreateKeyIsThrottled() {
     Issuer issuer = started();
     aws.refuse("CreateKey", "ThrottlingException");

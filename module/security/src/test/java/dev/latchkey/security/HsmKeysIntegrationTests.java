@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,8 +53,19 @@ class HsmKeysIntegrationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"JWT_ES256", "JWT_PS256_2048_F4"})
+  @ValueSource(strings = "JWT_ES256")
   void returnsOnlyValidTokensAndShowsEachFailure(String template) throws Exception {
+    signThroughEachFailure(template);
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(strings = "JWT_PS256_2048_F4")
+  void returnsOnlyValidTokensWithRsaKeys(String template) throws Exception {
+    signThroughEachFailure(template);
+  }
+
+  private void signThroughEachFailure(String template) throws Exception {
     Stream.generate(() -> started(template)).limit(3).forEach(instances::add);
     allSign();
     long oldest = first().active();

@@ -49,6 +49,7 @@ class SecretPolicyIntegrationTests {
 
   @Test
   @Tag("openbao")
+  @Tag("thorough")
   void needsTheSameLinesInANamespace() {
     assertNeedsEveryLine(new Place(newNamespace()));
   }

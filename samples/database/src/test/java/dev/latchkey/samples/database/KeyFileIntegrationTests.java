@@ -73,6 +73,7 @@ class KeyFileIntegrationTests {
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
             "-Duser.home=" + home,
             "-cp",
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))

@@ -39,12 +39,13 @@ class QuickstartIntegrationTests {
   }
 
   @Test
-  @Tag("thorough") // the next test, and TenMinutesIntegrationTests, cover most of it
+  @Tag("thorough") // TenMinutesIntegrationTests cover most of it
   void decryptsWhatWasEncryptedBeforeRotationAndRestart() {
     assertDecryptsAfterRotationAndRestart(false);
   }
 
   @Test
+  @Tag("thorough") // AheadOfTimeIntegrationTests run a smaller application
   void decryptsWhatWasEncryptedBeforeRotationAndRestartWhenProcessedAheadOfTime() {
     assertDecryptsAfterRotationAndRestart(true);
   }

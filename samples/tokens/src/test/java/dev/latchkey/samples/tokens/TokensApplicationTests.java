@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.test.BaoServer;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
@@ -17,6 +18,7 @@ class TokensApplicationTests {
   }
 
   @Test
+  @Tag("thorough") // RemoteKeysIntegrationTests sign on OpenBao too
   void resourceServerAcceptsTokenThatOpenBaoHasSigned() {
     try (BaoServer server = BaoServer.start()) {
       server.post("sys/mounts/transit", Map.of("type", "transit"));

@@ -307,6 +307,7 @@ final class VaultClusterIntegrationTests {
 
   @Test
   @Tag("openbao")
+  @Tag("thorough")
   void showsCurrentVersionsThroughAStandbyWithoutReplicationAndNoneWhenItIsCutOff() {
     BaoServer standby = cluster.standbys().get(0);
     BaoServer active = cluster.active();

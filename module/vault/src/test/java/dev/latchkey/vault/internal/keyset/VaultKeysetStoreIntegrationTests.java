@@ -119,6 +119,7 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
    * as after the first 9,800 rotations, to save time.
    */
   @Test
+  @Tag("thorough")
   void storesASmallDocumentAfterTenThousandRotations() {
     Duration day = Duration.ofDays(1);
     MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ final class VaultTroubleIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void continuesWhileTheServerHangsForTenSeconds() throws Exception {
     survives(
         connection(server.uri(), token(server.rootToken())),
@@ -162,6 +164,7 @@ final class VaultTroubleIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void readsTheFileAgainWhenANonRenewableTokenExpires(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("token"), tokenThatEnds("8s"));
     try (VaultInstance instance =

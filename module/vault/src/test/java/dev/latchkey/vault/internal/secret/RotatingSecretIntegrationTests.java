@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RotatingSecretIntegrationTests {
@@ -439,6 +440,7 @@ final class RotatingSecretIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void letsLeasesExpireWhenRevocationIsDenied() throws SQLException {
     DatabaseSecrets engine = DatabaseSecrets.mount(server, database);
     String path = engine.role(Duration.ofSeconds(6), Duration.ofHours(10));
