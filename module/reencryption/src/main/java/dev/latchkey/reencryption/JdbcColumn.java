@@ -220,7 +220,8 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
 
   @Override
   public OptionalLong count() {
-    return OptionalLong.of(source().visible().stream().mapToLong(Column::total).sum());
+    return OptionalLong.of(
+        source().visible().stream().mapToLong(TableCounter.alone()::total).sum());
   }
 
   @Override

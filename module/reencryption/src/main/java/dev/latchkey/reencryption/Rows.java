@@ -10,6 +10,7 @@ import dev.latchkey.reencryption.internal.jdbc.ColumnWriter;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -140,7 +141,7 @@ interface Rows<I> {
 
     @Override
     public OptionalLong total() {
-      return OptionalLong.of(column.total());
+      return OptionalLong.of(TableCounter.alone().total(column));
     }
 
     @Override

@@ -28,6 +28,7 @@ import dev.latchkey.reencryption.internal.jdbc.IdColumns;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.io.IOException;
 import java.time.Clock;
@@ -122,7 +123,7 @@ class UnaskedCountTests {
 
   @Test
   void waitsForTheBatchOfARunOnASharedConnection() throws Exception {
-    FutureTask<Long> count = new FutureTask<>(column()::total);
+    FutureTask<Long> count = new FutureTask<>(() -> TableCounter.alone().total(column()));
     Thread counter = new Thread(count);
 
     Route.to(database)

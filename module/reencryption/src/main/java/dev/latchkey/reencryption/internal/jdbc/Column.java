@@ -55,11 +55,6 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return sql.declared().isList() ? values : values.get(0);
   }
 
-  /** How many rows a run reads. */
-  public long total() {
-    return TableCounter.alone().count(TableCounter.Selection.ofValues(this));
-  }
-
   /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */
   boolean mayLackId(Connection connection) throws SQLException {
     return mayBeNull(sql.id().names(), connection);

@@ -95,10 +95,15 @@ public final class TableCounter {
     return new TableCounter(columns, column -> Stream.of(Selection.ofValues(column)), false);
   }
 
-  /** How many rows of a column a run reads, for a display that a failure does not interrupt. */
+  /** How many rows of a column a run reads. */
+  public long total(Column<?> column) {
+    return count(Selection.ofValues(column));
+  }
+
+  /** The same for a display that a failure does not interrupt. */
   public OptionalLong totalIfKnown(Column<?> column) {
     try {
-      return OptionalLong.of(count(Selection.ofValues(column)));
+      return OptionalLong.of(total(column));
     } catch (RuntimeException ex) {
       logger.debug("The number of {} is unknown", column.what(), ex);
       return OptionalLong.empty();
