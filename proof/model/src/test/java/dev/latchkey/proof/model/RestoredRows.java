@@ -14,11 +14,14 @@ record RestoredRows(Fleet fleet, Database database, Checks checks, Consumer<Outc
     Instance instance = fleet.get(0);
     fleet.advance(Duration.ofMinutes(2)); // the claim of a job that was killed expires
     reencrypt(instance, keyset);
+    long active = instance.metadata(keyset).active().id();
+    if (checks.neededKeys(keyset).stream().anyMatch(key -> key != active)) {
+      rotate(instance, keyset); // after a recovery, rows can have the next key, which a run leaves
+    }
     long old = instance.metadata(keyset).active().id();
+    assertThat(checks.neededKeys(keyset)).isSubsetOf(old);
     database.dumpRows();
-    assertThat(instance.send(KeyAction.ROTATE, keyset, null, true)).isEmpty();
-    fleet.advance(Duration.ofHours(13));
-    reencrypt(instance, keyset);
+    rotate(instance, keyset);
     List<Long> current = checks.neededKeys(keyset);
     assertThat(current).doesNotContain(old);
 
@@ -38,6 +41,12 @@ record RestoredRows(Fleet fleet, Database database, Checks checks, Consumer<Outc
       checks.run();
       reached.accept(Outcome.RESTORED_ROWS_KEPT_THEIR_KEY);
     }
+  }
+
+  private void rotate(Instance instance, String keyset) {
+    assertThat(instance.send(KeyAction.ROTATE, keyset, null, true)).isEmpty();
+    fleet.advance(Duration.ofHours(13));
+    reencrypt(instance, keyset);
   }
 
   private void reencrypt(Instance instance, String keyset) {
