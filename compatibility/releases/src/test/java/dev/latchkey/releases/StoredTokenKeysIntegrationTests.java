@@ -97,6 +97,11 @@ class StoredTokenKeysIntegrationTests {
     signAndRotate(new Recording("858679b6", "tokens-embedded"), work, Set.of("unnamed"));
   }
 
+  @Test
+  void acceptsTheTokensOfAnRsaKeyInVaultAfterARotation(@TempDir Path work) throws Exception {
+    signAndRotate(new Recording("37138dcb", "tokens-vault"), work, Set.of("unnamed"));
+  }
+
   @Tag("thorough")
   @ParameterizedTest
   @MethodSource("recordings")

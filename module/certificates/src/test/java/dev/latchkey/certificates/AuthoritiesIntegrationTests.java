@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,6 @@ class AuthoritiesIntegrationTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"Next", "Root"})
-  @Tag("thorough")
   void sendsThePathOfTheIssuerThatSignedWhenACaIsCrossSigned(String nextRoot) throws Exception {
     try (Application running = Application.start(pki.properties("web"))) {
       X509Certificate byOld = chain(running).get(1);
@@ -161,7 +159,6 @@ class AuthoritiesIntegrationTests {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("thorough")
   void explainsARoleWhoseIssuerIsGoneAndRecoversByItsAdvice(boolean isRevoked) throws Exception {
     String old = pki.signingIssuer();
     pki.role("shop", Map.of("key_type", "ec", "issuer_ref", old));

@@ -132,7 +132,7 @@ class LibraryConfigurationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"check"})
+  @ValueSource(strings = {"check", "audit"})
   void warnsOfAPomThatCannotBeRead(String command) {
     run(INIT, 0);
     web.file("pom.xml", "<project><name></project>");
@@ -142,7 +142,7 @@ class LibraryConfigurationTests {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"audit", "migrate", INIT})
+  @ValueSource(strings = {"migrate", INIT})
   void warnsOfAPomThatCannotBeReadInFurtherCases(String command) {
     warnsOfAPomThatCannotBeRead(command);
   }

@@ -39,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -230,7 +229,6 @@ class RunActionsIntegrationTests {
   }
 
   @Test
-  @Tag("thorough")
   void exitsWith1AndStartsNoFurtherRunWhenItsRunIsPaused() {
     serve(
         it -> {
@@ -259,7 +257,6 @@ class RunActionsIntegrationTests {
   }
 
   @Test
-  @Tag("thorough")
   void saysThatACompromisedKeyStaysActiveWhileTheRunOfANextColumnIsPaused() {
     serve(it -> it.save(account(1, "ann@x")));
     entity = TwoColumnAccount.class;

@@ -25,6 +25,7 @@ class FollowingAdviceIntegrationTests {
   private static final List<String> FEW =
       List.of(
           "postgresql-16-flyway-guide_and_back-2000",
+          "postgresql-1-flyway-with_a_late_next_column-200",
           "mysql-36-liquibase-guide_and_back-2000",
           "postgresql-33-liquibase-without_the_second_migration-200",
           "postgresql-2-flyway-with_a_pause-200",
@@ -56,11 +57,7 @@ class FollowingAdviceIntegrationTests {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "postgresql-1-flyway-with_a_late_next_column-200",
-        "mysql-2-flyway-with_late_case_folding-200"
-      })
+  @ValueSource(strings = "mysql-2-flyway-with_late_case_folding-200")
   void behavesLikeItsTwinOnADetour(String scenario) throws IOException {
     behavesLikeItsTwin(scenario);
   }
