@@ -127,7 +127,8 @@ public record KeysetOpener(
         limits.maxDocumentSize(),
         UsageTotals.nextTo(unlessInspecting(companions)),
         PublicHalves.nextTo(companions),
-        DestructionReceipts.nextTo(companions),
+        // read once after a destruction, which a poll may precede
+        DestructionReceipts.nextTo(store.keysets()),
         new ReferenceNames(unlessInspecting(store.keysets())));
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.key.document.internal;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.DocumentVersions.Version;
+import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
@@ -60,6 +61,11 @@ public final class ListingStore implements KeysetStore {
     StoredDocument saved = documents.save(keyset, content, expectedGeneration);
     newest.put(keyset, Version.of(saved));
     return saved;
+  }
+
+  @Override
+  public Erased erase(KeysetId keyset, long generation) {
+    return documents.erase(keyset, generation);
   }
 
   @Override
