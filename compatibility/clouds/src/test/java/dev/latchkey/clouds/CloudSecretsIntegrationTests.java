@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -101,10 +103,18 @@ class CloudSecretsIntegrationTests {
     }
   }
 
+  /** A login that was under way with the old password can join the pool after an eviction. */
   private static void assertLogsInAgain(HikariDataSource pool) {
-    pool.getHikariPoolMXBean().softEvictConnections();
-    assertThat(
-            new JdbcTemplate(pool).queryForList("select name from latchkey_keysets", String.class))
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC);
+    String isNew = "select backend_start > ? from pg_stat_activity where pid = pg_backend_pid()";
+    await()
+        .untilAsserted(
+            () -> {
+              pool.getHikariPoolMXBean().softEvictConnections();
+              assertThat(jdbc.queryForObject(isNew, Boolean.class, now)).isTrue();
+            });
+    assertThat(jdbc.queryForList("select name from latchkey_keysets", String.class))
         .contains("shop/orders");
   }
 
