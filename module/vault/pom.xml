@@ -126,7 +126,7 @@
                     <include>**/VaultErasureIntegrationTests.java</include>
                     <include>**/VaultKeysetStoreIntegrationTests.java</include>
                   </includes>
-                  <excludedGroups>openbao</excludedGroups>
+                  <excludedGroups>openbao,${excludedGroups}</excludedGroups>
                   <reportsDirectory>${project.build.directory}/failsafe-reports/hashicorp</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports/hashicorp/summary.xml</summaryFile>
                   <systemPropertyVariables>
