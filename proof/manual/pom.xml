@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <forkCount>${forks-of-large-modules}</forkCount>
   </properties>
 
   <dependencies>
