@@ -55,7 +55,10 @@ final class Twin {
     this.directory = directory;
     this.secrets = secrets;
     this.jasypt = jasypt;
-    lines("spring.cloud.vault.enabled=false", "logging.level.com.ulisesbocchio=warn");
+    lines(
+        "spring.cloud.vault.enabled=false",
+        "spring.cloud.compatibility-verifier.enabled=false",
+        "logging.level.com.ulisesbocchio=warn");
     if (jasypt != Jasypt.ABSENT) {
       secret("jasypt.encryptor.password", JASYPT_PASSWORD);
       lines("jasypt.encryptor.proxy-property-sources=" + (jasypt == Jasypt.PROXIES));
