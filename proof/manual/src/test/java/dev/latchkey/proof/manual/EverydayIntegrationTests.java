@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,10 +142,7 @@ class EverydayIntegrationTests {
       project.append(SealedShop.PRODUCTION, "latchkey.fields.plaintext.customer.email=write\n");
       build();
       addTheEntityToTheProject();
-      String decryption = manual.section("Roll a deployment back").first("sh");
-      assertThat(Page.of("start/remove.md").section("2. Decrypt the columns").first("sh"))
-          .isEqualTo(decryption);
-      type(decryption);
+      followTheWayBack();
       production.execute(Files.readString(machine.directory.resolve("decrypt.sql")));
 
       assertThat(emailIn(production)).isEqualTo("ann");
@@ -152,6 +150,26 @@ class EverydayIntegrationTests {
               () -> production.update("insert into customer (id, email) values (0, 'ann')"))
           .isInstanceOf(DuplicateKeyException.class);
     }
+  }
+
+  /** Types the commands of steps 3 and 4, to which a rollback and a removal both lead. */
+  private void followTheWayBack() throws Exception {
+    assertThat(
+            List.of(
+                manual.section("Roll a deployment back"),
+                Page.of("start/remove.md").section("2. Decrypt the columns")))
+        .allSatisfy(it -> assertThat(it.text()).contains("existing-rows.md#the-way-back"));
+    String steps = Page.of("fields/existing-rows.md").section("The way back").text();
+
+    type(firstMatch("java -jar .*", steps));
+    String status = firstMatch("--latchkey.action=status [^`]*", steps);
+    assertThat(type("java -jar shop.jar --spring.profiles.active=prod " + status))
+        .contains("--decrypt --migration");
+    type(firstMatch("latchkey encrypt-column [^`]*", steps).replace("FILE", "decrypt.sql"));
+  }
+
+  private static String firstMatch(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group();
   }
 
   /** The command reads the project's own classes. */
