@@ -152,7 +152,7 @@ class SecretCommandIntegrationTests {
   }
 
   @Test
-  void documentationShowsTheOutput() throws IOException {
+  void printsTheRecordedOutput() throws IOException {
     typing("4nother", "secret", "put", "--store", "file", path("shop/payments"), "key");
     StringBuilder session = new StringBuilder();
     for (String command :
@@ -165,8 +165,8 @@ class SecretCommandIntegrationTests {
       session.append("$ latchkey %s\n%s\n".formatted(arguments, run.out()));
     }
 
-    DocumentedOutput.assertIn(
-        "secrets/lookups.md", session.toString().strip().replace(mount, "secret") + "\n");
+    DocumentedOutput.assertRecorded(
+        "secret", session.toString().strip().replace(mount, "secret") + "\n");
   }
 
   @Test
