@@ -28,7 +28,6 @@ final class Experiment {
   private final long seed;
   private final Supplier<Schema> schemas;
   private final String text;
-  private final Refusals refusals = Refusals.fromTheReference();
   private final List<String> faults = new ArrayList<>();
   private int completed;
 
@@ -37,13 +36,13 @@ final class Experiment {
    *
    * @param text the type to which the database casts text of any length
    */
-  Experiment(long seed, Supplier<Schema> schemas, String text) throws IOException {
+  Experiment(long seed, Supplier<Schema> schemas, String text) {
     this.seed = seed;
     this.schemas = schemas;
     this.text = text;
   }
 
-  static Experiment on(Database database, long seed) throws IOException {
+  static Experiment on(Database database, long seed) {
     return new Experiment(
         seed, database::create, database == Database.MARIADB ? "char" : "varchar");
   }
@@ -86,15 +85,14 @@ final class Experiment {
                 compare(models.subList(0, models.size() / 2), classes);
                 compare(models.subList(models.size() / 2, models.size()), classes);
               } else if (!models.get(0).attributes().get(0).extra().isRefused()
-                  || !refusals.lists(failure)) {
+                  || !Refusals.lists(failure)) {
                 faults.add("startup: %s%n  %s".formatted(Twins.describe(failure), models.get(0)));
               }
             });
   }
 
   private void compare(Model model, ApplicationContext plain, ApplicationContext encrypted) {
-    Twins twins =
-        new Twins(new Side(model, false, plain), new Side(model, true, encrypted), refusals);
+    Twins twins = new Twins(new Side(model, false, plain), new Side(model, true, encrypted));
     twins
         .compare(OPERATIONS, new Random(seed * 1000 + model.name().hashCode()))
         .ifPresent(faults::add);

@@ -1,26 +1,49 @@
 package dev.latchkey.jpa.twin;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The messages in the reference's table of what Hibernate's applications are refused. */
-record Refusals(List<String> messages) {
+/**
+ * The refusals by which an application with {@code @Encrypted} may differ from its plain twin. Any
+ * other failure is a fault.
+ */
+final class Refusals {
 
-  private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+  private static final List<String> MESSAGES =
+      List.of(
+          "cannot be encrypted: it is",
+          "it has a unique constraint",
+          "a natural ID without a blind index",
+          "an association refers to it",
+          "compares it",
+          "another annotation converts it",
+          "has the same column",
+          "Hibernate does not map it to a column",
+          "the database generates its value",
+          "would compute with its ciphertext",
+          "would read its ciphertext as the value",
+          "does more than cast its ciphertext",
+          "cannot be indexed",
+          "cannot be bound to",
+          "queries can only select it or test it for null",
+          "cannot be searched",
+          "queries can only select its entity",
+          "which a statement cannot change",
+          "a statement needs a separate parameter",
+          "would not read back as it is saved",
+          "cannot be saved",
+          "it would be stored as plaintext in",
+          "cannot be saved by a bulk statement",
+          "the statement would store the default",
+          "changes a ciphertext of",
+          "replaced Hibernate's flush-entity listener");
 
-  static Refusals fromTheReference() throws IOException {
-    String page = Files.readString(Path.of("../../docs/fields/limits.md"));
-    return new Refusals(MESSAGE.matcher(page).results().map(row -> row.group(1)).toList());
-  }
+  private Refusals() {}
 
-  boolean lists(Throwable failure) {
+  static boolean lists(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .map(cause -> String.valueOf(cause.getMessage()))
-        .anyMatch(text -> messages.stream().anyMatch(text::contains));
+        .anyMatch(text -> MESSAGES.stream().anyMatch(text::contains));
   }
 }

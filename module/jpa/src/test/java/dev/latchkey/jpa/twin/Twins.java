@@ -13,16 +13,14 @@ final class Twins {
 
   private final Side plain;
   private final Side encrypted;
-  private final Refusals refusals;
   private final List<String> history = new ArrayList<>();
 
   /** The operations that both twins completed. */
   private int completed;
 
-  Twins(Side plain, Side encrypted, Refusals refusals) {
+  Twins(Side plain, Side encrypted) {
     this.plain = plain;
     this.encrypted = encrypted;
-    this.refusals = refusals;
   }
 
   int completed() {
@@ -45,7 +43,7 @@ final class Twins {
   private Optional<String> perform(long seed, long unused) {
     Throwable failure = failure(encrypted, seed, unused);
     history.add(encrypted.observed.toString());
-    if (failure != null && encrypted.mayBeRefused && refusals.lists(failure)) {
+    if (failure != null && encrypted.mayBeRefused && Refusals.lists(failure)) {
       return Optional.empty(); // the rows show whether anything was lost
     }
     Throwable expected = failure(plain, seed, unused);
