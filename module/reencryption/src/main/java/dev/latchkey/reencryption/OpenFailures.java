@@ -22,7 +22,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rows that runs have left unchanged, until a run or a look at the row finds them fixed. */
+/**
+ * The rows that runs have left unchanged, until a run or a look at the row finds them fixed.
+ *
+ * <p>A failed row leaves the status when it is deleted, or when a readable value is saved. If the
+ * status does not list the row, or if its ID has several columns, the row leaves the status only
+ * when a later run succeeds.
+ */
 final class OpenFailures {
 
   static final ProblemKind ROWS_FAILED = ProblemKind.warning("rows-failed");

@@ -18,6 +18,9 @@
  * backoff from ten seconds to ten minutes. The status shows the message and the fix of a {@code
  * LatchkeyException}, but only the type of any other exception.
  *
+ * <p>A key that is due is checked at the next refresh after a run, and within ten minutes after the
+ * action {@code count} has found no rows.
+ *
  * <p>At startup, each instance adds the names of the data that it counts to the document {@code
  * <keyset>.references} ({@link RegisteredData}). An encrypted attribute or its blind index is
  * listed for its own keyset. A {@code Reencryption} or {@code KeyReferences} bean is listed for the

@@ -37,6 +37,9 @@
  * IndexSample}). A requested count reads each table once for all of its columns ({@code
  * TableGroups}).
  *
+ * <p>A pass begins at a random row. Startup waits up to two seconds for the first part, and never
+ * fails because of the count.
+ *
  * <p>Two failed counts in a row cause the problem {@code rows-unknown}. A failed read of the
  * application that no count explains causes {@code read-failed} for an hour, or {@code
  * reads-failing} for more than ten different values of a column.

@@ -6,7 +6,7 @@
  * application writes, {@link WriteFactsCache} reads the facts again every 30 seconds. Before a
  * write is refused, the catalog is read in the application's transaction, in case the column has
  * just been corrected. A bulk statement is the exception: it is translated once, without a
- * connection, so it is judged by the facts that are already known.
+ * connection, so it is judged by the facts that are already known, in the database of any tenant.
  *
  * <p>The <em>read-back</em> selects the rows that a transaction has written, right before the
  * commit ({@link ReadBack}).

@@ -7,6 +7,20 @@
  * <em>overtaken</em> if the application has changed its value since the pass read it. The pass then
  * skips the row.
  *
+ * <h2>The order of the rows</h2>
+ *
+ * <p>Runs and counts read a table in the order of its ID ({@link Pages}). If no index begins with
+ * the ID, they follow a primary or unique key that contains the ID ({@link IndexedKey}), on
+ * PostgreSQL, MySQL, MariaDB and H2. An index of a single partition does not count. The key's other
+ * columns must be {@code not null}, and hold integers, decimals, text, bytes or UUIDs, or on
+ * PostgreSQL dates or timestamps.
+ *
+ * <p>If the instance that performs a run stops, another instance resumes after the last reported
+ * row, also within a tenant. The run starts again from the first row if the keyset has rotated, or
+ * if the tables, the columns or the tenants that were already visited have changed. If the ID has
+ * several columns, or is neither a number, a UUID nor text, the instance that resumes may start
+ * that table from the first row.
+ *
  * <h2>Writes</h2>
  *
  * <p>{@link Update} replaces only values that are unchanged, and reads each batch back before the
