@@ -5,6 +5,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * How what is read back differs from what was saved.
  *
+ * <p>These differences are harmless, so the value is saved with a warning:
+ *
+ * <ul>
+ *   <li>A field is declared as {@code Object}, and its number, date or record reads back as another
+ *       type.
+ *   <li>A field is declared as {@code Collection}, and its {@code Set} reads back as a list.
+ *   <li>A field that is marked as ignored is not stored.
+ *   <li>A getter returns a default in place of null, zero or blank text, sorts a list, or computes
+ *       its result instead of returning the stored field.
+ *   <li>A getter or setter trims text, or changes its case.
+ *   <li>A {@code java.sql.Time} has a fraction of a second, which is not stored.
+ * </ul>
+ *
  * @param path where, such as {@code Card.pin}; it contains no value
  * @param changesMeaning whether what is read back means something else
  */

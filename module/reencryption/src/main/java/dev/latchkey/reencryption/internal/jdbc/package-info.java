@@ -81,6 +81,21 @@
  * Ranges} counts the table in ranges of its IDs. The columns of a table share one statement ({@link
  * TableCounter}).
  *
+ * <p>{@link Visibility} follows views and synonyms to the table that stores the rows. A count fails
+ * if the connection may not show all rows:
+ *
+ * <ul>
+ *   <li>The data source routes to several databases, or Hibernate uses a {@code
+ *       MultiTenantConnectionProvider}, and no tenants are declared.
+ *   <li>A row-level security policy hides rows, either by tenant or with a condition such as {@code
+ *       not deleted}.
+ *   <li>The column is in a materialized view, or in a view that may filter, join or compute rows.
+ *   <li>The table, or one of its partitions, is a foreign, linked, federated or temporary table.
+ *   <li>The connection leads to a replica or a read-only server.
+ *   <li>The database user may not read a view's definition, a masked column, a security policy or a
+ *       flashback archive.
+ * </ul>
+ *
  * <p>With declared tenants, a count fails in these cases, because rows could be missed:
  *
  * <ul>
