@@ -1,6 +1,26 @@
 /**
  * The command {@code latchkey encrypt-column}.
  *
+ * <h2>The plan</h2>
+ *
+ * <p>The step that is due follows from the rows, the catalog and the configured mode. No migration
+ * is saved while the report has a line {@code Before step} for that step, and step 3 is saved only
+ * when every row has its blind index. {@code --with-pause} joins steps 1 and 3, so any such line
+ * prevents saving. That option also plans JPA's quoted names and embeddables, and creates the table
+ * of the keysets if that table is missing and no file of the project creates it ({@link
+ * StoreTable}). {@code --write-properties} replaces no value, and does not set the mode of a column
+ * that is already encrypted.
+ *
+ * <p>The size of a column follows from the declared length, or from the longest row if that is
+ * longer. A column that is large enough stays as it is, and the tables of Hibernate Envers are
+ * widened too. A column that is already encrypted counts as too short only for a declared length,
+ * or after a value did not fit. On MySQL and MariaDB, a database index that would become too wide
+ * is limited to a prefix, and columns that would exceed the size of a row become {@code text}.
+ *
+ * <p>Without {@code --classes}, the command works on the application's own module if that module
+ * has encrypted attributes, and lists the attributes of other modules without an effect on the exit
+ * code. {@code --with-pause} without {@code --classes} always covers all modules.
+ *
  * <h2>Columns that are left to the application</h2>
  *
  * <p>The command derives the names of tables and columns as Spring Boot does. Each ciphertext is
