@@ -206,8 +206,9 @@ record KeysetProperties(
   /**
    * Settings for all keysets.
    *
-   * @param maxStaleness Maximum time that an instance may work without confirming that its keys are
-   *     current.
+   * @param maxStaleness Time after which an instance that cannot confirm that its keys are current
+   *     reports them as stale. The instance keeps serving with those keys, unless 'when-stale' is
+   *     'out-of-service'.
    * @param drain Time that an instance needs to shut down, plus its longest request.
    * @param clockSkew Clock skew between the nodes of the store.
    * @param maxClockDifference Maximum difference between the clocks of the store and of an instance

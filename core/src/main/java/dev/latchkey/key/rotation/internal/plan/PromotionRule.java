@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * have read it.
  *
  * @param store knows since when polls show a generation
- * @param maxStaleness the maximum age of the keys that an instance may use; null if there is only
- *     one
+ * @param maxStaleness the age at which an instance reports its keys as stale; null if there is only
+ *     one instance
  * @param drain the time in which an instance stops, plus the longest request
  */
 public record PromotionRule(
