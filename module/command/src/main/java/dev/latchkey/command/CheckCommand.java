@@ -15,7 +15,6 @@ import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.internal.Shell;
@@ -116,7 +115,8 @@ final class CheckCommand implements Callable<Integer> {
     warnings.addAll(project.sharedKeysets(environment));
     warnings.addAll(SiblingColumns.warnings(project));
     warnings.addAll(hidden);
-    Build.in(project.directory())
+    project
+        .build()
         .howToPackage(it -> Environments.text(it, Environments.onlyFiles(environment)), List.of())
         .ifPresent(warnings::add);
     warnings.forEach(each -> console.line("WARNING  %s", each));
@@ -370,7 +370,7 @@ final class CheckCommand implements Callable<Integer> {
 
   /** Reads what startup would read. Leased credentials are revoked. */
   private String read(SecretReference reference, boolean isOptional, SecretSource source) {
-    if (new MissingProviders(project.directory()).lacks(source)) {
+    if (new MissingProviders(project.resources()).lacks(source)) {
       skip(
           reference.toString(),
           "The command has no source for this prefix",

@@ -5,7 +5,6 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -143,7 +142,7 @@ final class DatabaseCommand implements Runnable {
             case properties -> text(properties, isReactive);
             case policy ->
                 PolicyKind.pipeable(
-                    Build.in(project.directory())
+                    project.build()
                         .expandedFiles()
                         .explaining(() -> ConfiguredPolicies.of("application", environment)));
           });

@@ -8,7 +8,6 @@ import dev.latchkey.command.internal.ApplicationResources;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Finding;
@@ -145,7 +144,7 @@ public final class AuditCommand implements Callable<Integer> {
     if (names.isEmpty()) {
       return;
     }
-    String root = Build.in(directory).root().toString();
+    String root = project.build().root().toString();
     tell(
         Printable.text(
             "Left out: the modules on which this one depends (%s). To audit the whole build, run:\n\n    %s"

@@ -24,27 +24,33 @@ import java.util.stream.Stream;
  * @param warnings receives a text for each library's file that the application may have, but is not
  *     chosen
  */
-public record ApplicationResources(
-    Path application, RuntimeModules libraries, ClassLoader classes, Consumer<String> warnings) {
+public record ApplicationResources(Build build, ClassLoader classes, Consumer<String> warnings) {
 
-  static ApplicationResources of(Path application) {
+  static ApplicationResources of(Build build) {
     try {
-      URL[] own = {application.toUri().resolve(Build.RESOURCES).toURL()};
+      URL[] own = {build.directory().toUri().resolve(Build.RESOURCES).toURL()};
       ClassLoader classes = new URLClassLoader(own, ApplicationResources.class.getClassLoader());
-      return new ApplicationResources(
-          application, Build.in(application).runtime(), classes, warning -> {});
+      return new ApplicationResources(build, classes, warning -> {});
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
   ApplicationResources reportingTo(Consumer<String> listener) {
-    return new ApplicationResources(application, libraries, classes, listener);
+    return new ApplicationResources(build, classes, listener);
+  }
+
+  Path application() {
+    return build.directory();
+  }
+
+  public RuntimeModules libraries() {
+    return build.runtime();
   }
 
   /** The directories of the application and of its libraries. */
   Stream<Path> modules() {
-    return Stream.concat(Stream.of(application), libraries.certain().stream());
+    return Stream.concat(Stream.of(application()), libraries().certain().stream());
   }
 
   /** The file of a resource, or the place in the application for a resource that does not exist. */
@@ -61,9 +67,9 @@ public record ApplicationResources(
   Path moduleOf(String name) {
     List<Path> found = librariesWith(name);
     if (found.isEmpty()) {
-      return application;
+      return application();
     }
-    List<Path> certain = found.stream().filter(libraries.certain()::contains).toList();
+    List<Path> certain = found.stream().filter(libraries().certain()::contains).toList();
     String reason;
     if (certain.isEmpty()) {
       reason =
@@ -71,7 +77,7 @@ public record ApplicationResources(
     } else if (certain.stream().map(it -> text(in(it, name))).distinct().count() > 1) {
       reason =
           "Spring Boot loads only the one that is first on the class path. Give each file a name of its own.";
-    } else if (Build.in(certain.get(0)).expandedFiles().contains(Build.RESOURCES + name)
+    } else if (build.of(certain.get(0)).expandedFiles().contains(Build.RESOURCES + name)
         && text(in(certain.get(0), name)).contains("\\$")) {
       reason = "Gradle's expand changes its placeholders. Use the filter ReplaceTokens instead.";
     } else {
@@ -80,20 +86,20 @@ public record ApplicationResources(
     warnings.accept(
         "the command does not read %s, since %s"
             .formatted(names(found.stream().map(it -> in(it, name)), " or "), reason));
-    return application;
+    return application();
   }
 
   /** Names files or directories relative to the application. */
   public String names(Stream<Path> paths, String separator) {
     return paths
-        .map(it -> application.relativize(it).toString().replace('\\', '/'))
+        .map(it -> application().relativize(it).toString().replace('\\', '/'))
         .collect(Collectors.joining(separator));
   }
 
   private List<Path> librariesWith(String name) {
-    return libraries.possible().stream()
-        .filter(it -> Files.isRegularFile(in(it, name)) && !Files.exists(in(application, name)))
-        .filter(it -> Build.in(it).packages(name))
+    return libraries().possible().stream()
+        .filter(it -> Files.isRegularFile(in(it, name)) && !Files.exists(in(application(), name)))
+        .filter(it -> build.of(it).packages(name))
         .toList();
   }
 

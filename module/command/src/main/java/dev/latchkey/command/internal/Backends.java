@@ -4,6 +4,7 @@ import static dev.latchkey.command.internal.MissingProviders.STAND_IN;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.VaultVariables.Role;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.Backend;
@@ -14,7 +15,7 @@ import java.util.Map;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Opens the stores of the application in a directory. */
-record Backends(Path project, VaultVariables shell, Advice advice) {
+record Backends(Build build, VaultVariables shell, Advice advice) {
 
   static final String EMBEDDED = "latchkey.store.file.directory";
 
@@ -22,7 +23,7 @@ record Backends(Path project, VaultVariables shell, Advice advice) {
   Backend open(SecretStore store, boolean create, ConfigurableEnvironment environment) {
     return switch (store) {
       case vault -> openVault(create, environment);
-      case file -> openEmbedded(environment, embeddedStore(project, environment), create);
+      case file -> openEmbedded(environment, embeddedStore(build.directory(), environment), create);
       case sealed -> openSealed(environment, only(STAND_IN, STAND_IN), false, Role.OPERATOR);
     };
   }
@@ -76,7 +77,7 @@ record Backends(Path project, VaultVariables shell, Advice advice) {
       Map<String, Object> properties,
       boolean create,
       Role role) {
-    ProjectSealedFile location = new ProjectSealedFile(project, environment);
+    ProjectSealedFile location = new ProjectSealedFile(build, environment);
     SealedSecrets secrets = location.open(advice);
     Map<String, Object> all = new HashMap<>(properties);
     all.putIfAbsent(SealedSettings.FILE, location.file().toUri().toString());

@@ -24,9 +24,9 @@ import org.springframework.util.ClassUtils;
  * Finds the store, the KMS and the sources that only the application has: in its own code, or in a
  * module that the command lacks. Any other unknown name remains an error.
  *
- * @param project the directory of the application
+ * @param resources those of the application and its libraries
  */
-public record MissingProviders(Path project) {
+public record MissingProviders(ApplicationResources resources) {
 
   static final String STORE = "latchkey.store.type";
   static final String KMS = "latchkey.kms.type";
@@ -79,7 +79,7 @@ public record MissingProviders(Path project) {
   }
 
   private boolean registers(Class<?> port) {
-    return ApplicationResources.of(project).modules().anyMatch(each -> registers(port, each));
+    return resources.modules().anyMatch(each -> registers(port, each));
   }
 
   private static boolean registers(Class<?> port, Path module) {

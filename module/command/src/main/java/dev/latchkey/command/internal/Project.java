@@ -79,6 +79,10 @@ public final class Project {
 
   private @Nullable VaultVariables shell;
 
+  private @Nullable Build build;
+
+  private @Nullable List<Path> applications;
+
   private @Nullable ApplicationResources resources;
 
   public Path directory() {
@@ -88,6 +92,22 @@ public final class Project {
           "Correct --project, the directory of the application.");
     }
     return directory.toAbsolutePath().normalize();
+  }
+
+  /** Returns the one model of the build, which all parts of the command ask. */
+  public Build build() {
+    if (build == null) {
+      build = Build.in(directory());
+    }
+    return build;
+  }
+
+  /** Returns the directories of all applications of the build. */
+  List<Path> applications() {
+    if (applications == null) {
+      applications = new ProjectLayout(configurationNames()).applications(build());
+    }
+    return applications;
   }
 
   /** The profiles and the platform that the user named. */
@@ -106,7 +126,7 @@ public final class Project {
   /** The resources of the application and its libraries. Warns of unreadable build files. */
   public ApplicationResources resources() {
     if (resources == null) {
-      resources = ApplicationResources.of(directory());
+      resources = ApplicationResources.of(build());
       resources.libraries().warnings().forEach(this::warn);
     }
     return resources;
@@ -205,7 +225,8 @@ public final class Project {
   /** Reads the configuration files of another application of the build, and prints no warning. */
   public ConfigurableEnvironment environment(Path module, Selection selection) {
     try {
-      return new ProjectConfiguration(module, configurationNames(), variables()).read(selection);
+      return new ProjectConfiguration(module, configurationNames(), variables())
+          .read(selection, ApplicationResources.of(build().of(module)));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
@@ -213,7 +234,7 @@ public final class Project {
 
   /** Reads the configuration for a subcommand that needs its references, and warns of templates. */
   public ConfigurableEnvironment readReferences() {
-    ExpandedFiles expanded = Build.in(directory()).expandedFiles();
+    ExpandedFiles expanded = build().expandedFiles();
     ConfigurableEnvironment environment = expanded.explaining(this::environment);
     List<String> loaded =
         expanded.templates("$").stream()
@@ -264,7 +285,7 @@ public final class Project {
   }
 
   public ProjectSealedFile sealed(ConfigurableEnvironment environment) {
-    return new ProjectSealedFile(directory(), environment);
+    return new ProjectSealedFile(build(), environment);
   }
 
   /** A path from an option. Neither Maven nor every shell replaces its {@code ~}. */
@@ -334,7 +355,7 @@ public final class Project {
   }
 
   private Backends backends() {
-    return new Backends(directory(), shell(), advice());
+    return new Backends(build(), shell(), advice());
   }
 
   /** Where an operator's command finds secrets, and with which login. Asks no server. */

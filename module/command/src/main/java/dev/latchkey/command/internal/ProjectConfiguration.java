@@ -33,10 +33,6 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
   private static final String VARIABLES =
       StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
-  ConfigurableEnvironment read(Selection selection) throws IOException {
-    return read(selection, ApplicationResources.of(directory));
-  }
-
   ConfigurableEnvironment read(Selection selection, ApplicationResources classPath)
       throws IOException {
     String root = directory.toUri().toString();
@@ -73,7 +69,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     environment
         .getPropertySources()
         .addFirst(new MapPropertySource("paths", paths(environment, classPath)));
-    Map<String, Object> standIns = new MissingProviders(directory).standIns(environment);
+    Map<String, Object> standIns = new MissingProviders(classPath).standIns(environment);
     environment.getPropertySources().addFirst(new MapPropertySource("standIns", standIns));
     ConfigurationPropertySources.attach(environment);
     return environment;

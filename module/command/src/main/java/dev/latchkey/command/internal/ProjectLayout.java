@@ -2,13 +2,16 @@ package dev.latchkey.command.internal;
 
 import static dev.latchkey.command.internal.file.Directories.children;
 
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.Directories;
+import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +28,32 @@ public record ProjectLayout(List<String> names) {
 
   private static final List<String> BUILDS =
       List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
+
+  /**
+   * Returns the directories of the applications in a whole build: the modules with a main class or
+   * a configuration. A library often keeps both from its generator, so a module that others use
+   * needs a main class and an executable jar.
+   */
+  public List<Path> applications(Build build) {
+    List<Path> modules =
+        build.allModules().stream()
+            .filter(it -> Files.isDirectory(it.resolve("src/main")))
+            .toList();
+    Set<Path> used = build.usedBy(modules);
+    return modules.stream()
+        .filter(
+            each ->
+                used.contains(each)
+                    ? !build.of(each).isPlainJar() && MainClass.isIn(each)
+                    : (hasConfiguration(each) && mayStart(build.of(each))) || MainClass.isIn(each))
+        .sorted()
+        .toList();
+  }
+
+  /** A library can also be only for tests, or for other builds. */
+  private static boolean mayStart(Build module) {
+    return !module.isPlainJar() || !MainClass.isRuledOutIn(module.directory());
+  }
 
   /** Whether Spring Boot would find a configuration file for the application in a directory. */
   public boolean hasConfiguration(Path directory) {

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
@@ -12,7 +13,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ResourceUtils;
 
 /** Finds the sealed file of a configuration among the sources of its project. */
-public record ProjectSealedFile(Path project, ConfigurableEnvironment environment) {
+public record ProjectSealedFile(Build build, ConfigurableEnvironment environment) {
+
+  public Path project() {
+    return build.directory();
+  }
 
   /**
    * The file, which need not exist.
@@ -31,11 +36,11 @@ public record ProjectSealedFile(Path project, ConfigurableEnvironment environmen
     try {
       Path path =
           location.startsWith(ResourceUtils.FILE_URL_PREFIX)
-              ? UserPaths.in(project, ResourceUtils.getFile(location).getPath())
+              ? UserPaths.in(project(), ResourceUtils.getFile(location).getPath())
               : Path.of(location.replaceFirst("^classpath:/*", "src/main/resources/"));
-      return (location.startsWith("classpath:") && Files.notExists(project.resolve(path))
-              ? ApplicationResources.of(project).file(location.replaceFirst("^classpath:/*", ""))
-              : project.resolve(path))
+      return (location.startsWith("classpath:") && Files.notExists(project().resolve(path))
+              ? ApplicationResources.of(build).file(location.replaceFirst("^classpath:/*", ""))
+              : project().resolve(path))
           .normalize();
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
@@ -45,14 +50,14 @@ public record ProjectSealedFile(Path project, ConfigurableEnvironment environmen
   public boolean isOfLibrary() {
     return SealedSettings.location(environment)
         .filter(each -> each.startsWith("classpath:"))
-        .filter(each -> !file().startsWith(ApplicationResources.in(project, "")))
+        .filter(each -> !file().startsWith(ApplicationResources.in(project(), "")))
         .isPresent();
   }
 
   /** Names the file in messages. */
   public String description() {
     Path file = file();
-    return "sealed file " + (file.startsWith(project) ? project.relativize(file) : file);
+    return "sealed file " + (file.startsWith(project()) ? project().relativize(file) : file);
   }
 
   /**

@@ -2,17 +2,13 @@ package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.build.Build;
-import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.sealed.internal.SealedFile;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -21,26 +17,13 @@ public record Sibling(Project project, Path directory) {
 
   public static final String MANUAL = "Latchkey's docs/start/several-applications.md";
 
-  /**
-   * The modules with a main class or a configuration. A library often keeps both from its
-   * generator, so a module that others use needs a main class and an executable jar.
-   */
   public static List<Sibling> of(Project project) {
-    ProjectLayout layout = new ProjectLayout(project.configurationNames());
     try {
-      Map<Path, List<Path>> modules =
-          Build.modulesOfEach(new TreeSet<>(Build.in(project.directory()).allModules()));
-      return modules.keySet().stream()
+      return project.applications().stream()
           .filter(each -> !each.equals(project.directory()))
-          .filter(each -> Files.isDirectory(each.resolve("src/main")))
-          .filter(
-              each ->
-                  modules.values().stream().anyMatch(it -> it.contains(each))
-                      ? !Build.in(each).isPlainJar() && MainClass.isIn(each)
-                      : layout.hasConfiguration(each) || MainClass.isIn(each))
           .map(each -> new Sibling(project, each))
           .toList();
-    } catch (IOException | UncheckedIOException | LatchkeyException ex) {
+    } catch (UncheckedIOException | LatchkeyException ex) {
       return List.of(); // the readers of the build warn of a file that they cannot read
     }
   }
@@ -74,8 +57,16 @@ public record Sibling(Project project, Path directory) {
   public Optional<Path> resource(String property) {
     return Optional.of(text(property))
         .filter(each -> each.matches("classpath:[\\w ./-]+"))
-        .map(each -> ApplicationResources.of(directory).file(each.replaceFirst("classpath:/*", "")))
+        .map(each -> resources().file(each.replaceFirst("classpath:/*", "")))
         .filter(Files::isRegularFile);
+  }
+
+  public Build build() {
+    return project.build().of(directory);
+  }
+
+  ApplicationResources resources() {
+    return ApplicationResources.of(build());
   }
 
   public String owner() {
@@ -83,7 +74,7 @@ public record Sibling(Project project, Path directory) {
   }
 
   public Optional<SealedFile> sealedFile() {
-    return ask(it -> SealedFile.read(new ProjectSealedFile(directory, it).file()));
+    return ask(it -> SealedFile.read(new ProjectSealedFile(build(), it).file()));
   }
 
   /** Its directory, relative to the project. */

@@ -10,7 +10,6 @@ import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.StoreName;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
@@ -104,9 +103,9 @@ public final class MigrateCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Path directory = project.directory();
     EnvFile variables = variables();
-    Optional<LibraryVersion> boot = Build.in(directory).bootVersion(classPath);
+    Optional<LibraryVersion> boot = project.build().bootVersion(classPath);
     boolean canApply = canUseStarter(boot);
-    ExpandedFiles expanded = Build.in(directory).expandedFiles();
+    ExpandedFiles expanded = project.build().expandedFiles();
     ConfigurableEnvironment environment = expanded.explaining(project::environment);
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
     Scan scan;
@@ -123,7 +122,7 @@ public final class MigrateCommand implements Callable<Integer> {
     String nextStep = "";
     if (!plan.isEmpty()) {
       nextStep = apply ? apply(plan, environment, manual) : show(plan, environment, canApply);
-      if (boot.isEmpty() && Build.in(directory).file().isPresent()) {
+      if (boot.isEmpty() && project.build().file().isPresent()) {
         manual.add("check that Spring Boot is 4.1 or later: the build files do not say");
       }
     } else if (plan.modules().isEmpty()) {

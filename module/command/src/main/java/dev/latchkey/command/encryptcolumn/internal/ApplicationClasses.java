@@ -22,7 +22,7 @@ import org.springframework.core.env.Environment;
  *
  * @param named the values of {@code --classes}
  */
-record ApplicationClasses(Path project, List<String> named, Reach reach, Console console) {
+record ApplicationClasses(Build build, List<String> named, Reach reach, Console console) {
 
   /**
    * Returns at least one attribute.
@@ -33,9 +33,9 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
       throws IOException {
     List<Path> chosen =
         named.isEmpty()
-            ? EncryptedAttributes.buildOutput(project)
+            ? EncryptedAttributes.buildOutput(build.directory())
             : named.stream()
-                .map(it -> UserPaths.in(project, it).normalize())
+                .map(it -> UserPaths.in(build.directory(), it).normalize())
                 .filter(Files::exists)
                 .toList();
     List<Path> all = Stream.concat(chosen.stream(), ofBuild().stream()).distinct().toList();
@@ -55,7 +55,7 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
               + " not find a module with entities or repositories, add --classes for each such module.");
     }
     named.stream()
-        .filter(each -> Files.notExists(UserPaths.in(project, each)))
+        .filter(each -> Files.notExists(UserPaths.in(build.directory(), each)))
         .forEach(each -> console.line("Not examined: --classes %s does not exist.", each));
     noteOthers(every.stream().filter(each -> same(each, own).findAny().isEmpty()).toList(), all);
     return own.stream()
@@ -80,15 +80,15 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
   }
 
   private List<Path> ofBuild() throws IOException {
-    List<Path> directories = new ArrayList<>(EncryptedAttributes.buildOutput(project));
-    for (Path module : Build.in(project).modules()) {
+    List<Path> directories = new ArrayList<>(EncryptedAttributes.buildOutput(build.directory()));
+    for (Path module : build.modules()) {
       List<Path> output = EncryptedAttributes.buildOutput(module);
       directories.addAll(output);
       if (output.isEmpty()
           && (Files.exists(module.resolve("src/main")) || Files.notExists(module))) {
         console.line(
             "Not examined: the module %s has no classes. Compile it, or name them with --classes.",
-            project.relativize(module));
+            build.directory().relativize(module));
       }
     }
     return directories;

@@ -4,7 +4,6 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -132,7 +131,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
     List<AttributeDescription> attributes =
-        new ApplicationClasses(project.directory(), classes, reach(), console)
+        new ApplicationClasses(project.build(), classes, reach(), console)
             .attributes(environment, withPause);
     OperatorStore backend = open(environment);
 
@@ -148,8 +147,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           new ApplicationDatabase(project, console).openAsOperator(environment, username);
       List<String> ofStore =
           withPause && backend != null
-              ? new StoreTable(project.directory(), environment, console)
-                  .statements(backend, database)
+              ? new StoreTable(project.build(), environment, console).statements(backend, database)
               : List.of();
       outcome =
           follow(
@@ -243,7 +241,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   private boolean hasH2Too(ConfigurableEnvironment environment) throws IOException {
-    return Build.in(project.directory()).hasInAnyScope("h2")
+    return project.build().hasInAnyScope("h2")
         && !PoolSetting.URL.in(environment).orElse("").startsWith("jdbc:h2:");
   }
 
@@ -268,7 +266,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       return backend;
     } catch (LatchkeyException ex) {
       if (apply
-          || Build.in(project.directory())
+          || project
+              .build()
               .expandedFiles()
               .explaining(() -> ConfiguredReferences.in(environment))
               .lookups()

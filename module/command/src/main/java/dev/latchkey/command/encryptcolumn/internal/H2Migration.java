@@ -40,7 +40,7 @@ record H2Migration(
 
   /** Saves the files, and says where they are. */
   void save(MigrationFile migration, Path file) throws IOException {
-    Build libraries = Build.in(project.directory());
+    Build libraries = project.build();
     boolean hasLiquibase = libraries.hasInAnyScope("liquibase");
     if (isForFlyway(file, libraries.hasInAnyScope("flyway"), hasLiquibase)) {
       saveForFlyway(migration, file, vendor(libraries));

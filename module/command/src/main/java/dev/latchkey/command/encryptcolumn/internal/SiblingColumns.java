@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -37,24 +38,33 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
 
   /** One warning for each such application. */
   public static List<String> warnings(Project project) {
-    return Sibling.of(project).stream()
-        .flatMap(
-            each -> new SiblingColumns(project, project.environment(), each).warning().stream())
-        .map(Printable::text)
-        .toList();
+    List<Sibling> siblings = Sibling.of(project);
+    if (siblings.isEmpty()) {
+      return List.of();
+    }
+    ConfigurableEnvironment own = project.environment();
+    Stream<SiblingColumns> pairs =
+        siblings.stream().map(it -> new SiblingColumns(project, own, it));
+    Function<SiblingColumns, Optional<String>> warning;
+    try {
+      Map<String, List<String>> columns = keysetsOfColumns(project.build(), own);
+      boolean lacksClasses = lacksEntities(project.build());
+      if (columns.isEmpty() && !lacksClasses) {
+        return List.of();
+      }
+      warning = it -> it.warning(new TreeMap<>(columns), lacksClasses);
+    } catch (IOException | UncheckedIOException | LatchkeyException ex) {
+      warning = it -> it.notCompared(String.valueOf(ex.getMessage()));
+    }
+    return pairs.map(warning).flatMap(Optional::stream).map(Printable::text).toList();
   }
 
-  private Optional<String> warning() {
+  private Optional<String> warning(Map<String, List<String>> columns, boolean lacksClasses) {
     try {
-      Map<String, List<String>> columns = keysetsOfColumns(project.directory());
-      boolean lacksClasses = lacksEntities(project.directory());
-      if (columns.isEmpty() && !lacksClasses) {
-        return Optional.empty();
-      }
-      Map<String, List<String>> others = keysetsOfColumns(sibling.directory());
+      Map<String, List<String>> others = keysetsOfColumns(sibling.build(), own);
       columns.keySet().retainAll(others.keySet());
       if (columns.isEmpty()) {
-        return (lacksClasses && !others.isEmpty()) || lacksEntities(sibling.directory())
+        return (lacksClasses && !others.isEmpty()) || lacksEntities(sibling.build())
             ? notCompared("a module with @Encrypted has no classes. Compile the whole build")
             : Optional.empty();
       }
@@ -66,12 +76,12 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
     }
   }
 
-  private static Stream<Path> modules(Path application) throws IOException {
-    return Stream.concat(Stream.of(application), Build.in(application).runtimeModules().stream());
+  private static Stream<Path> modules(Build application) {
+    return Stream.concat(Stream.of(application.directory()), application.runtimeModules().stream());
   }
 
   /** Whether an application has encrypted attributes in a module that is not compiled. */
-  private static boolean lacksEntities(Path application) throws IOException {
+  private static boolean lacksEntities(Build application) {
     List<TextFile> sources = new ArrayList<>();
     modules(application)
         .filter(each -> EncryptedAttributes.buildOutput(each).isEmpty())
@@ -153,7 +163,8 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
   /**
    * The keysets of each column and of its index. One entity gives both applications the same names.
    */
-  private Map<String, List<String>> keysetsOfColumns(Path application) throws IOException {
+  private static Map<String, List<String>> keysetsOfColumns(
+      Build application, ConfigurableEnvironment own) throws IOException {
     List<Path> classes =
         modules(application)
             .flatMap(each -> EncryptedAttributes.buildOutput(each).stream())

@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Decides whether a migration must create the table of a store in the application's database. */
-record StoreTable(Path project, ConfigurableEnvironment environment, Console console) {
+record StoreTable(Build build, ConfigurableEnvironment environment, Console console) {
 
   /** In SQL, in a changelog of Liquibase, or by including the script that the store's jar has. */
   private static final String CREATES =
@@ -69,8 +69,9 @@ record StoreTable(Path project, ConfigurableEnvironment environment, Console con
   }
 
   private Optional<String> fileWith(Pattern text) throws IOException {
+    Path project = build.directory();
     List<Path> directories = new ArrayList<>(List.of(project));
-    directories.addAll(Build.in(project).modules());
+    directories.addAll(build.modules());
     Binder.get(environment)
         .bind("spring.flyway.locations", Bindable.listOf(String.class))
         .orElseGet(List::of)

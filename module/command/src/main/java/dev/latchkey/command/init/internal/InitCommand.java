@@ -6,7 +6,6 @@ import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.Questions;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,14 +83,15 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     checkOptions();
     project.requireModule();
-    if (Build.in(project.directory()).file().isEmpty()
+    if (project.build().file().isEmpty()
         && !new ProjectLayout(project.configurationNames()).hasConfiguration(project.directory())) {
       throw new InvalidArgumentException(
           "There is no application in " + project.directory(),
           "Run the command in the directory of the application, or name it with --project.");
     }
     Profile profile =
-        Build.in(project.directory())
+        project
+            .build()
             .expandedFiles()
             .explaining(() -> Profile.of(project, project.selection().profiles().get(0)));
     SetUpSiblings siblings = SetUpSiblings.of(project, profile);

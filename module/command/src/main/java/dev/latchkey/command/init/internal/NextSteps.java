@@ -2,7 +2,6 @@ package dev.latchkey.command.init.internal;
 
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.MissingDependencies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,7 @@ import java.util.List;
 record NextSteps(Project project, Profile profile, Setup setup) {
 
   List<String> dependencies(boolean hasKeysets) throws IOException {
-    MissingDependencies missing = new MissingDependencies(project.directory());
+    MissingDependencies missing = new MissingDependencies(project.build());
     missing.require("latchkey-spring-boot-starter");
     if (setup.text(Profile.STORE).equalsIgnoreCase("jdbc")) {
       missing.require("latchkey-store-jdbc");
@@ -22,8 +21,9 @@ record NextSteps(Project project, Profile profile, Setup setup) {
       missing.requireForEntities();
     }
     List<String> steps = new ArrayList<>(missing.steps());
-    Build.in(project.directory()).howToPackage(setup::text, setup.newFiles()).ifPresent(steps::add);
-    Build.in(project.directory())
+    project.build().howToPackage(setup::text, setup.newFiles()).ifPresent(steps::add);
+    project
+        .build()
         .bootVersion("")
         .filter(each -> each.isBefore(new LibraryVersion("4.1")))
         .ifPresent(

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,23 +33,42 @@ public final class Build {
           "spring.ssl.bundle.pem.vault.truststore.certificate");
 
   private final Path directory;
+  private final BuildFiles files;
+  private final BuildModules graph;
 
-  private Build(Path directory) {
+  private Build(Path directory, BuildFiles files, BuildModules graph) {
     this.directory = directory;
+    this.files = files;
+    this.graph = graph;
   }
 
+  /** Creates a model of the build around a directory. A command needs only one. */
   public static Build in(Path directory) {
-    return new Build(directory);
+    BuildFiles files = new BuildFiles();
+    return new Build(directory.toAbsolutePath().normalize(), files, new BuildModules(files));
+  }
+
+  /** Returns another module in the same model, which reads no file again. */
+  public Build of(Path module) {
+    return new Build(module, files, graph);
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  BuildFiles files() {
+    return files;
   }
 
   /** The project's own POM or script. */
   public Optional<BuildFile> file() throws IOException {
-    return BuildFile.in(directory);
+    return BuildFile.in(directory, files);
   }
 
   /** The directories of all modules of the whole build, with this one and the parents. */
-  public List<Path> allModules() throws IOException {
-    return BuildModules.around(directory);
+  public List<Path> allModules() {
+    return graph.around(directory);
   }
 
   /** The directory that contains the whole build. */
@@ -68,16 +86,15 @@ public final class Build {
   }
 
   public RuntimeModules runtime() {
-    return BuildModules.atRunTime(directory);
+    return graph.atRunTime(directory);
   }
 
   /** Whether the project's jar has a file of its resources, as far as the build files show. */
   public boolean packages(String resource) {
-    MavenBuild maven = MavenBuild.in(directory);
+    MavenBuild maven = files.maven(directory);
     Stream<String> excluded =
         maven.poms().isEmpty()
-            ? GradleBuild.statements(
-                    GradleModules.configurationOf(directory), "jar|processResources")
+            ? GradleBuild.statements(files.configurationOf(directory), "jar|processResources")
                 .stream()
                 .filter(each -> !each.matches("(?s).*\\b(?:from|if)\\b.*"))
                 .flatMap(each -> GradleBuild.statements(each, "exclude").stream())
@@ -92,10 +109,10 @@ public final class Build {
 
   /** Whether the build files show that the project gets no executable jar from Spring Boot. */
   public boolean isPlainJar() {
-    MavenBuild maven = MavenBuild.in(directory);
+    MavenBuild maven = files.maven(directory);
     if (maven.poms().isEmpty()) {
       return BOOT_JAR
-          .matcher(GradleModules.configurationOf(directory))
+          .matcher(files.configurationOf(directory))
           .results()
           .map(it -> it.group(1))
           .distinct()
@@ -112,17 +129,17 @@ public final class Build {
 
   /** The runtime modules, the parents, and the modules that the project needs only to compile. */
   public List<Path> modules() throws IOException {
-    return BuildModules.of(directory);
+    return graph.of(directory);
   }
 
-  /** The modules of several applications. Reads each POM once. */
-  public static Map<Path, List<Path>> modulesOfEach(Set<Path> applications) throws IOException {
-    return BuildModules.ofEach(applications);
+  /** Returns the modules that are among the {@link #modules()} of any of some modules. */
+  public Set<Path> usedBy(List<Path> users) {
+    return graph.usedBy(users);
   }
 
   /** The main sources and resources of the modules, named relative to the project. */
   public List<TextFile> sourcesOfModules() throws IOException {
-    return BuildModules.sources(directory);
+    return graph.sources(directory);
   }
 
   /**
@@ -136,8 +153,8 @@ public final class Build {
         .results()
         .map(each -> each.group(1))
         .findFirst()
-        .or(() -> MavenBuild.in(directory).bootVersion())
-        .or(() -> GradleBuild.in(directory).bootVersion())
+        .or(() -> files.maven(directory).bootVersion())
+        .or(() -> files.gradle(directory).bootVersion())
         .filter(each -> each.matches("\\d+\\.[\\w.+-]+"))
         .map(LibraryVersion::new);
   }
@@ -154,7 +171,7 @@ public final class Build {
   }
 
   public ExpandedFiles expandedFiles() {
-    return new ExpandedFiles(directory, GradleExpand.in(GradleModules.configurationOf(directory)));
+    return new ExpandedFiles(directory, GradleExpand.in(files.configurationOf(directory)));
   }
 
   /**
@@ -171,7 +188,7 @@ public final class Build {
             .filter(each -> each.matches("classpath:[\\w ./-]*\\w"))
             .map(each -> resources.resolve(each.replaceFirst("classpath:/*", "")))
             .filter(Files::exists);
-    return new MavenResources(MavenBuild.in(directory).poms())
+    return new MavenResources(files.maven(directory).poms())
         .howToPackage(
             Stream.concat(named, created.stream())
                 .filter(each -> each.startsWith(resources))
@@ -186,7 +203,7 @@ public final class Build {
         .flatMap(
             each ->
                 Stream.concat(
-                    Dependency.inScript(GradleBuild.in(each).text()),
-                    MavenBuild.in(each).poms().stream().flatMap(Dependency::inPom)));
+                    Dependency.inScript(files.gradle(each).text()),
+                    files.maven(each).poms().stream().flatMap(Dependency::inPom)));
   }
 }

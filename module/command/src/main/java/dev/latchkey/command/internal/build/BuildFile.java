@@ -12,8 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The dependencies of a project, for Maven or Gradle. */
-public record BuildFile(TextFile file) {
+/**
+ * The dependencies of a project, for Maven or Gradle.
+ *
+ * @param starter the starter, with a version unless the script of {@code add-to} sets it
+ */
+public record BuildFile(TextFile file, String starter) {
 
   public static final String SPRING_CLOUD_VAULT =
       "org.springframework.cloud:spring-cloud-starter-vault-config";
@@ -24,11 +28,14 @@ public record BuildFile(TextFile file) {
 
   private static final List<String> NAMES = List.of("pom.xml", "build.gradle", "build.gradle.kts");
 
-  static Optional<BuildFile> in(Path directory) throws IOException {
+  static Optional<BuildFile> in(Path directory, BuildFiles files) throws IOException {
     for (String name : NAMES) {
       Path path = directory.resolve(name);
       if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-        return Optional.of(new BuildFile(TextFile.read(path, name)));
+        boolean hasVersion = !name.equals("pom.xml") && files.gradle(directory).appliesLatchkey();
+        return Optional.of(
+            new BuildFile(
+                TextFile.read(path, name), hasVersion ? LATCHKEY : withVersion(LATCHKEY)));
       }
     }
     return Optional.empty();
@@ -37,13 +44,6 @@ public record BuildFile(TextFile file) {
   /** A module of Latchkey, in the version of this command. */
   public static String withVersion(String dependency) {
     return dependency + Version.current().map(":"::concat).orElse("");
-  }
-
-  /** The starter, with a version unless the script of {@code add-to} sets it. */
-  public String starter() {
-    return !isMaven() && GradleBuild.in(file.path().resolveSibling("")).appliesLatchkey()
-        ? LATCHKEY
-        : withVersion(LATCHKEY);
   }
 
   /** Whether this file itself gives the application a dependency. */
@@ -66,7 +66,7 @@ public record BuildFile(TextFile file) {
     Matcher found = find(dependency);
     while (found.find()) {
       Replaced replaced = replace(dependency, found);
-      if (new BuildFile(file.withText(replaced.text())).has(LATCHKEY)) {
+      if (new BuildFile(file.withText(replaced.text()), starter).has(LATCHKEY)) {
         return Optional.of(replaced);
       }
     }

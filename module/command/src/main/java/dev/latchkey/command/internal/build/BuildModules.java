@@ -2,14 +2,12 @@ package dev.latchkey.command.internal.build;
 
 import static dev.latchkey.command.internal.build.PomXml.all;
 import static dev.latchkey.command.internal.build.PomXml.children;
-import static dev.latchkey.command.internal.build.PomXml.read;
 import static dev.latchkey.command.internal.build.PomXml.text;
 
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
@@ -29,62 +29,82 @@ import org.w3c.dom.Element;
 /** Finds the modules of a Maven or Gradle build, and those on which an application depends. */
 final class BuildModules {
 
+  /** A module as the application, or as a library, which passes on fewer dependencies. */
+  private record Use(Path module, boolean isApplication) {}
+
+  private record Declared(List<ModuleDependency> dependencies, List<String> warnings) {}
+
+  private final BuildFiles files;
+
   private final Map<Path, Element> poms = new LinkedHashMap<>();
 
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<String, Map<Path, Element>> byArtifact = new HashMap<>();
 
-  private final Map<Path, List<ModuleDependency>> ofLibraries = new HashMap<>();
+  private final Set<String> unreadablePoms = new LinkedHashSet<>();
 
-  private BuildModules() {}
+  private final Memo<Use, Declared> declared = new Memo<>(this::declaredBy);
+
+  private final Memo<Path, List<Path>> direct = new Memo<>(this::directDependencies);
+
+  private final Memo<Path, RuntimeModules> runtime = new Memo<>(this::findRuntime);
+
+  BuildModules(BuildFiles files) {
+    this.files = files;
+  }
 
   /** The modules of the largest build that contains a module. */
-  static List<Path> around(Path module) {
-    BuildModules build = new BuildModules();
-    upFrom(module).forEach(build::addPom);
+  List<Path> around(Path module) {
+    addPomsAround(module);
     return Stream.concat(
-            build.poms.keySet().stream().map(build::aggregatedBy),
-            GradleModules.around(module).map(GradleModules::all).stream())
+            poms.keySet().stream()
+                .map(top -> closure(Stream.of(top), it -> named(it, "module", "subproject"))),
+            files.gradleAround(module).map(GradleModules::all).stream())
         .filter(each -> each.contains(module))
         .max(Comparator.comparing(List::size))
         .orElse(List.of(module));
   }
 
-  private List<Path> aggregatedBy(Path top) {
-    List<Path> found = new ArrayList<>(List.of(top));
+  /** Returns the first directories, and all to which they lead, nearest first. */
+  private static List<Path> closure(Stream<Path> first, Function<Path, Stream<Path>> next) {
+    Set<Path> seen = new HashSet<>();
+    List<Path> found = new ArrayList<>();
+    first.filter(seen::add).forEachOrdered(found::add);
     for (int i = 0; i < found.size(); i++) {
-      named(found.get(i), "module", "subproject")
-          .filter(each -> Files.isDirectory(each) && !found.contains(each))
-          .forEachOrdered(found::add);
+      next.apply(found.get(i)).filter(seen::add).forEachOrdered(found::add);
     }
     return found;
   }
 
-  static RuntimeModules atRunTime(Path application) {
-    BuildModules build = new BuildModules();
-    upFrom(application).forEach(build::addPom);
+  RuntimeModules atRunTime(Path application) {
+    return runtime.get(application);
+  }
+
+  private RuntimeModules findRuntime(Path application) {
+    addPomsAround(application);
+    List<Path> possible = reached(application, each -> true);
+    Set<String> warnings = new LinkedHashSet<>(unreadablePoms);
+    warnings.addAll(declared.get(new Use(application, true)).warnings());
+    possible.forEach(each -> warnings.addAll(declared.get(new Use(each, false)).warnings()));
     return new RuntimeModules(
-        build.reached(application, ModuleDependency::isCertain),
-        build.reached(application, each -> true),
-        List.copyOf(build.warnings));
+        reached(application, ModuleDependency::isCertain), possible, List.copyOf(warnings));
   }
 
   /** An exclusion applies only on the way through the dependency that declares it. */
   private List<Path> reached(Path application, Predicate<ModuleDependency> counts) {
     record Way(Path module, Set<String> excluded) {}
     List<Way> ways = new ArrayList<>(List.of(new Way(application, Set.of())));
+    Map<Path, List<Way>> byModule = new HashMap<>(Map.of(application, List.copyOf(ways)));
     for (int i = 0; i < ways.size(); i++) {
       Way way = ways.get(i);
-      for (ModuleDependency each :
-          i == 0
-              ? declaredBy(application, true)
-              : ofLibraries.computeIfAbsent(way.module(), it -> declaredBy(it, false))) {
+      for (ModuleDependency each : declared.get(new Use(way.module(), i == 0)).dependencies()) {
         Set<String> excluded = new HashSet<>(way.excluded());
         if (counts.test(each) && !excluded.contains("*") && !excluded.contains(each.name())) {
           excluded.addAll(each.exclusions());
-          if (ways.stream()
-              .noneMatch(
-                  it -> it.module().equals(each.module()) && excluded.containsAll(it.excluded()))) {
-            ways.add(new Way(each.module(), excluded));
+          List<Way> known = byModule.computeIfAbsent(each.module(), it -> new ArrayList<>());
+          if (known.stream().noneMatch(it -> excluded.containsAll(it.excluded()))) {
+            Way next = new Way(each.module(), excluded);
+            known.add(next);
+            ways.add(next);
           }
         }
       }
@@ -92,51 +112,55 @@ final class BuildModules {
     return ways.stream().map(Way::module).distinct().skip(1).toList();
   }
 
-  private List<ModuleDependency> declaredBy(Path module, boolean isApplication) {
-    GradleBuild.unreadable(module)
+  private Declared declaredBy(Use use) {
+    Path module = use.module();
+    List<String> warnings = new ArrayList<>();
+    GradleBuild.unreadable(module, files.gradleRoot(module))
         .map(
             it ->
                 it
                     + " cannot be read, so the command may miss modules and their configuration. Check its permissions.")
         .forEach(warnings::add);
-    return poms.containsKey(module)
-        ? new MavenDependencies(MavenBuild.in(module), this::find).list(isApplication)
-        : GradleModules.around(module)
-            .map(build -> new GradleDependencies(build, warnings::add).of(module))
-            .orElse(List.of());
+    return new Declared(
+        poms.containsKey(module)
+            ? new MavenDependencies(files.maven(module), this::find).list(use.isApplication())
+            : files
+                .gradleAround(module)
+                .map(build -> new GradleDependencies(build, warnings::add).of(module))
+                .orElse(List.of()),
+        warnings);
   }
 
   /** The directories of its direct and transitive dependencies. */
-  static List<Path> of(Path application) throws IOException {
-    return new BuildModules().dependencies(application);
+  List<Path> of(Path application) {
+    List<Path> packaged = atRunTime(application).possible();
+    List<Path> named = closure(Stream.of(application), it -> direct.get(it).stream());
+    return Stream.concat(named.stream(), packaged.stream()).distinct().skip(1).toList();
   }
 
-  /** The same for several applications. Reads each POM once. */
-  static Map<Path, List<Path>> ofEach(Set<Path> applications) throws IOException {
-    BuildModules build = new BuildModules();
-    Map<Path, List<Path>> all = new LinkedHashMap<>();
-    for (Path each : applications) {
-      all.put(each, build.dependencies(each));
-    }
-    return all;
+  /** Returns all dependencies of some modules, in one pass over the build. */
+  Set<Path> usedBy(List<Path> users) {
+    users.forEach(this::addPomsAround);
+    Function<Path, Stream<Path>> uses =
+        module ->
+            Stream.concat(
+                    direct.get(module).stream(),
+                    declared.get(new Use(module, true)).dependencies().stream()
+                        .map(ModuleDependency::module))
+                .filter(each -> !each.equals(module));
+    return Set.copyOf(closure(users.stream().flatMap(uses), uses));
   }
 
-  private List<Path> dependencies(Path application) throws IOException {
-    upFrom(application).forEach(this::addPom);
-    List<Path> found = new ArrayList<>(List.of(application));
-    for (int i = 0; i < found.size(); i++) {
-      Element pom = poms.get(found.get(i));
-      (pom == null ? GradleModules.dependenciesOf(found.get(i)) : ofMaven(pom))
-          .filter(each -> !found.contains(each))
-          .forEachOrdered(found::add);
-    }
-    found.addAll(reached(application, each -> true));
-    return found.stream().distinct().skip(1).toList();
+  private List<Path> directDependencies(Path module) {
+    Element pom = poms.get(module);
+    return pom == null
+        ? files.gradleAround(module).stream().flatMap(it -> it.dependenciesOf(module)).toList()
+        : ofMaven(pom).toList();
   }
 
   /** The main sources and resources of those modules, named relative to the application. */
-  static List<TextFile> sources(Path application) throws IOException {
-    List<TextFile> files = new ArrayList<>();
+  List<TextFile> sources(Path application) {
+    List<TextFile> sources = new ArrayList<>();
     for (Path module : of(application)) {
       Path main = module.resolve("src/main");
       String prefix = application.relativize(main).toString().replace('\\', '/') + "/";
@@ -145,12 +169,16 @@ final class BuildModules {
             .read(
                 name -> FileKind.of(name) != FileKind.OTHER && !FileKind.isExample(name),
                 it ->
-                    files.add(
+                    sources.add(
                         new TextFile(
                             it.path(), prefix + it.name(), it.text(), it.charset(), it.kind())));
       }
     }
-    return files;
+    return sources;
+  }
+
+  private void addPomsAround(Path module) {
+    Stream.iterate(module, Objects::nonNull, Path::getParent).forEach(this::addPom);
   }
 
   private void addPom(Path directory) {
@@ -158,11 +186,17 @@ final class BuildModules {
     if (poms.containsKey(directory) || !Files.isRegularFile(file)) {
       return;
     }
-    read(file)
+    files
+        .pom(file)
         .ifPresentOrElse(
-            pom -> poms.put(directory, pom),
+            pom -> {
+              poms.put(directory, pom);
+              byArtifact
+                  .computeIfAbsent(artifactOf(directory, pom), it -> new LinkedHashMap<>())
+                  .put(directory, pom);
+            },
             () ->
-                warnings.add(
+                unreadablePoms.add(
                     "%s cannot be read as XML, so the command may miss modules and their configuration. To find the cause, run `mvn validate`."
                         .formatted(file)));
     named(directory, "module", "subproject", "relativePath").forEach(this::addPom);
@@ -190,20 +224,16 @@ final class BuildModules {
   }
 
   private Optional<Path> find(String group, String artifact) {
-    return poms.entrySet().stream()
-        .filter(each -> !artifact.isEmpty())
-        .filter(
-            each ->
-                hasGroup(group, each.getValue())
-                    && artifactOf(each.getKey(), each.getValue()).equals(artifact))
+    return byArtifact.getOrDefault(artifact, Map.of()).entrySet().stream()
+        .filter(each -> !artifact.isEmpty() && hasGroup(group, each.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
-  private static String artifactOf(Path module, Element pom) {
+  private String artifactOf(Path module, Element pom) {
     String name = text(pom, "artifactId").orElse("");
     return name.contains("${")
-        ? children(pom, "artifactId").map(MavenBuild.in(module)::textOf).findFirst().orElse(name)
+        ? children(pom, "artifactId").map(files.maven(module)::textOf).findFirst().orElse(name)
         : name;
   }
 
@@ -212,10 +242,5 @@ final class BuildModules {
         text(pom, "groupId")
             .or(() -> children(pom, "parent").findFirst().flatMap(it -> text(it, "groupId")));
     return (wanted + group.orElse("")).contains("${") || wanted.equals(group.orElse(""));
-  }
-
-  private static Stream<Path> upFrom(Path directory) {
-    Path parent = directory.getParent();
-    return Stream.concat(Stream.of(directory), parent == null ? Stream.empty() : upFrom(parent));
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,18 +60,16 @@ record GradleBuild(String text) {
   /** The whole text is searched for each word that may name the version. */
   private static final int MAX_WORDS = 100;
 
-  static GradleBuild in(Path directory) {
-    return new GradleBuild(
-        files(directory).map(GradleBuild::withoutComments).collect(joining("\n")));
+  static GradleBuild in(Path directory, Path root, Function<Path, String> read) {
+    return new GradleBuild(files(directory, root).map(read).collect(joining("\n")));
   }
 
-  static Stream<Path> unreadable(Path directory) {
-    return files(directory)
+  static Stream<Path> unreadable(Path directory, Path root) {
+    return files(directory, root)
         .filter(it -> Files.exists(it) && !(Files.isRegularFile(it) && Files.isReadable(it)));
   }
 
-  private static Stream<Path> files(Path directory) {
-    Path root = GradleModules.around(directory).map(GradleModules::root).orElse(directory);
+  private static Stream<Path> files(Path directory, Path root) {
     return withParents(directory)
         .takeWhile(each -> each.startsWith(root))
         .flatMap(each -> FILES.stream().map(each::resolve));

@@ -37,8 +37,7 @@ record GradleDependencies(GradleModules build, Consumer<String> warnings) {
               .formatted(build.root()));
     }
     List<ModuleDependency> found = new ArrayList<>();
-    for (String statement :
-        GradleBuild.statements(GradleModules.configurationOf(module), RUNTIME)) {
+    for (String statement : GradleBuild.statements(build.configurationOf(module), RUNTIME)) {
       Set<String> exclusions =
           EXCLUSION
               .matcher(statement)

@@ -1,23 +1,26 @@
 package dev.latchkey.command.internal.build;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
 import dev.latchkey.command.internal.file.Directories;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the dependencies between the projects of a Gradle build from its scripts.
- *
- * @param settings the text of the settings script
- */
-record GradleModules(Path root, String settings) {
+/** Reads the dependencies between the projects of a Gradle build from its scripts. */
+final class GradleModules {
 
   private static final Pattern DEPENDENCY =
       Pattern.compile(
@@ -52,23 +55,53 @@ record GradleModules(Path root, String settings) {
           "build-logic/src/main/groovy",
           "build-logic/src/main/kotlin");
 
+  private final Path root;
+  private final String settings;
+  private final List<String> includes;
+  private final BuildFiles files;
+
+  /** The directories that the settings assign, by the letters of the project's name. */
+  private final Map<String, List<String>> assigned;
+
+  private final Memo<Path, String> scripts = new Memo<>(this::scriptsFor);
+  private final Memo<String, Path> directories = new Memo<>(this::findDirectory);
+  private final Memo<Path, Map<String, File>> children = new Memo<>(GradleModules::byAccessor);
+  private @Nullable Map<String, List<Path>> withScript;
+
+  /**
+   * @param settings the text of the settings script
+   */
+  GradleModules(Path root, String settings, BuildFiles files) {
+    this.root = root;
+    this.settings = settings;
+    this.includes = GradleBuild.statements(settings, "include");
+    this.files = files;
+    this.assigned =
+        DIRECTORY
+            .matcher(settings)
+            .results()
+            .collect(groupingBy(it -> letters(it.group(1)), mapping(it -> it.group(2), toList())));
+  }
+
+  /** Returns the build whose settings are in a directory. */
+  static Optional<GradleModules> in(Path root, BuildFiles files) {
+    return script(root, "settings", files).map(it -> new GradleModules(root, it, files));
+  }
+
+  Path root() {
+    return root;
+  }
+
   /** The directories of a module's direct dependencies. */
-  static Stream<Path> dependenciesOf(Path module) {
-    return around(module).stream()
-        .flatMap(
-            build ->
-                DEPENDENCY
-                    .matcher(build.scriptsFor(module))
-                    .results()
-                    .map(each -> build.directory(each.group(1))));
+  Stream<Path> dependenciesOf(Path module) {
+    return DEPENDENCY.matcher(scripts.get(module)).results().map(each -> directory(each.group(1)));
   }
 
   /**
    * The text that configures a module, with the scripts and the build's own plugins that it names.
    */
-  static String configurationOf(Path module) {
-    GradleModules build = around(module).orElse(new GradleModules(module, ""));
-    String own = build.scriptsFor(module);
+  String configurationOf(Path module) {
+    String own = scripts.get(module);
     return own
         + APPLIED
             .matcher(own)
@@ -76,29 +109,22 @@ record GradleModules(Path root, String settings) {
             .map(each -> each.group(1))
             .flatMap(
                 name ->
-                    Stream.concat(Stream.of(module), SCRIPTS.stream().map(build.root::resolve))
+                    Stream.concat(Stream.of(module), SCRIPTS.stream().map(root::resolve))
                         .distinct()
-                        .flatMap(each -> script(each, name).stream()))
-            .collect(Collectors.joining("\n", "\n", ""));
+                        .flatMap(each -> script(each, name, files).stream()))
+            .collect(joining("\n", "\n", ""));
   }
 
-  /** A generated module often keeps its own settings, which the build that includes it ignores. */
-  static Optional<GradleModules> around(Path module) {
-    return Stream.iterate(module, Objects::nonNull, Path::getParent)
-        .flatMap(root -> script(root, "settings").map(it -> new GradleModules(root, it)).stream())
-        .reduce((inner, outer) -> outer.includes(inner) ? outer : inner);
-  }
-
-  private boolean includes(GradleModules inner) {
-    return GradleBuild.statements(inner.settings, "include").isEmpty()
-        && GradleBuild.statements(settings, "include").stream()
+  /** Whether this build has the root of other settings as a plain project. */
+  boolean includes(GradleModules inner) {
+    return inner.includes.isEmpty()
+        && includes.stream()
             .flatMap(GradleBuild::literals)
             .anyMatch(it -> it.matches("[\\w.:/-]+") && defaultDirectory(it).equals(inner.root));
   }
 
   /** The root and the included projects. Unless the settings list all, each one with a script. */
   List<Path> all() {
-    List<String> includes = GradleBuild.statements(settings, "include");
     boolean isComplete =
         includes.stream().allMatch(it -> it.matches("(?:[\\s(),]|[\"'][\\w.:/-]+[\"'])*+"))
             && GradleBuild.statements(settings, "apply").stream()
@@ -106,31 +132,37 @@ record GradleModules(Path root, String settings) {
     Stream<Path> included =
         isComplete
             ? includes.stream().flatMap(GradleBuild::literals).map(this::directory)
-            : withScript();
+            : withScript().values().stream().flatMap(List::stream).sorted();
     return Stream.concat(Stream.of(root), included).filter(Files::isDirectory).distinct().toList();
   }
 
   /** The blocks of the root's script that configure a computed list of projects. */
   List<String> computedBlocks() {
-    return GradleBuild.statements(scriptsFor(root), "configure");
+    return GradleBuild.statements(scripts.get(root), "configure");
   }
 
-  private Stream<Path> withScript() {
-    return Directories.forModules(root)
-        .filter(each -> buildScript(each).isPresent() && !each.endsWith("buildSrc"))
-        .filter(each -> around(each).equals(Optional.of(this)))
-        .sorted();
+  /** The directories of this build that have a script, by the letters of their names. */
+  private Map<String, List<Path>> withScript() {
+    if (withScript == null) {
+      withScript =
+          Directories.forModules(root)
+              .filter(each -> buildScript(each).isPresent() && !each.endsWith("buildSrc"))
+              .filter(each -> files.gradleRoot(each).equals(root))
+              .collect(groupingBy(each -> letters(each.toFile().getName())));
+    }
+    return withScript;
   }
 
   /** The module's own script, and the parts for the module in the scripts above it. */
   private String scriptsFor(Path module) {
     return Stream.iterate(module, it -> it != null && it.startsWith(root), Path::getParent)
         .map(it -> partsFor(module, it, buildScript(it).orElse(""), it.equals(module)))
-        .collect(Collectors.joining("\n"));
+        .collect(joining("\n"));
   }
 
-  private static Optional<String> buildScript(Path module) {
-    return script(module, "build").or(() -> script(module, module.toFile().getName()));
+  private Optional<String> buildScript(Path module) {
+    return script(module, "build", files)
+        .or(() -> script(module, module.toFile().getName(), files));
   }
 
   /**
@@ -157,12 +189,13 @@ record GradleModules(Path root, String settings) {
   }
 
   Path directory(String project) {
+    return directories.get(project);
+  }
+
+  private Path findDirectory(String project) {
     Path usual = defaultDirectory(project);
-    return DIRECTORY
-        .matcher(settings)
-        .results()
-        .filter(each -> letters(each.group(1)).equalsIgnoreCase(letters(project)))
-        .map(each -> root.resolve(each.group(2)).normalize())
+    return assigned.getOrDefault(letters(project), List.of()).stream()
+        .map(each -> root.resolve(each).normalize())
         .filter(Files::isDirectory)
         .findFirst()
         .orElseGet(() -> Files.isDirectory(usual) ? usual : moved(project).orElse(usual));
@@ -171,34 +204,38 @@ record GradleModules(Path root, String settings) {
   /** Settings that compute the directory of a project usually keep its name. */
   private Optional<Path> moved(String project) {
     String name = letters(project.replaceFirst(".*:", ""));
-    List<Path> found =
-        withScript().filter(it -> letters(it.toFile().getName()).equalsIgnoreCase(name)).toList();
+    List<Path> found = withScript().getOrDefault(name, List.of());
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
   private static String letters(String project) {
-    return project.replaceAll("[-_.:]", "");
+    return project.replaceAll("[-_.:]", "").toLowerCase(Locale.ROOT);
   }
 
   /** Resolves {@code libs:shop-domain}, and the accessor {@code libs.shopDomain}. */
   private Path defaultDirectory(String project) {
     Path directory = root;
     for (String name : project.split("[:.]", -1)) {
-      directory =
-          Stream.of(Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0]))
-              .filter(each -> each.getName().replaceAll("[-_]", "").equalsIgnoreCase(name))
-              .map(File::toPath)
-              .findFirst()
-              .orElse(directory.resolve(name));
+      File child = children.get(directory).get(name.toLowerCase(Locale.ROOT));
+      directory = child == null ? directory.resolve(name) : child.toPath();
     }
     return directory;
   }
 
-  private static Optional<String> script(Path directory, String name) {
+  private static Map<String, File> byAccessor(Path directory) {
+    return Directories.children(directory)
+        .collect(
+            toMap(
+                each -> each.getName().replaceAll("[-_]", "").toLowerCase(Locale.ROOT),
+                each -> each,
+                (first, second) -> first));
+  }
+
+  private static Optional<String> script(Path directory, String name, BuildFiles files) {
     Path groovy = directory.resolve(name + ".gradle");
     Path file = Files.isRegularFile(groovy) ? groovy : directory.resolve(name + ".gradle.kts");
     return Files.isRegularFile(file)
-        ? Optional.of(TEST.matcher(GradleBuild.withoutComments(file)).replaceAll(""))
+        ? Optional.of(TEST.matcher(files.text(file)).replaceAll(""))
         : Optional.empty();
   }
 }

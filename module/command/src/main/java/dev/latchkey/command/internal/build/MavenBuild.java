@@ -2,7 +2,6 @@ package dev.latchkey.command.internal.build;
 
 import static dev.latchkey.command.internal.build.PomXml.all;
 import static dev.latchkey.command.internal.build.PomXml.children;
-import static dev.latchkey.command.internal.build.PomXml.read;
 import static dev.latchkey.command.internal.build.PomXml.text;
 
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,10 +30,10 @@ record MavenBuild(List<Element> poms) {
 
   private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
-  static MavenBuild in(Path directory) {
+  static MavenBuild in(Path directory, Function<Path, Optional<Element>> read) {
     List<Element> poms = new ArrayList<>();
     Path file = directory.resolve("pom.xml");
-    Optional<Element> next = read(file);
+    Optional<Element> next = read.apply(file);
     while (next.isPresent() && poms.size() < MAX_DEPTH) {
       poms.add(next.get());
       Optional<Element> parent = children(next.get(), "parent").findFirst();
@@ -44,9 +44,9 @@ record MavenBuild(List<Element> poms) {
       next =
           expected.isEmpty()
               ? Optional.empty()
-              : read(file)
+              : read.apply(file)
                   .filter(each -> text(each, "artifactId").equals(expected))
-                  .or(() -> parent.flatMap(MavenBuild::downloaded));
+                  .or(() -> parent.flatMap(MavenBuild::downloaded).flatMap(read));
     }
     return new MavenBuild(poms);
   }
@@ -80,7 +80,7 @@ record MavenBuild(List<Element> poms) {
   }
 
   /** Spring Boot's own parent says all that is needed by its version. */
-  private static Optional<Element> downloaded(Element parent) {
+  private static Optional<Path> downloaded(Element parent) {
     String group = text(parent, "groupId").orElse("");
     String artifact = text(parent, "artifactId").orElse("");
     String version = text(parent, "version").orElse("");
@@ -90,7 +90,7 @@ record MavenBuild(List<Element> poms) {
     }
     String repository =
         System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
-    return read(
+    return Optional.of(
         Path.of(
             repository,
             group.replace('.', '/'),

@@ -30,20 +30,21 @@ public final class MissingDependencies {
   private static final Pattern EXCLUSIVE =
       Pattern.compile("(?s)exclusiveContent.*includeGroup\\w*\\W+dev\\W+latchkey");
 
-  private final Path application;
+  private final Build build;
   private final Map<Path, List<String>> missing = new LinkedHashMap<>();
 
-  public MissingDependencies(Path application) {
-    this.application = application;
+  public MissingDependencies(Build build) {
+    this.build = build;
   }
 
   public void require(String artifact) throws IOException {
-    require(artifact, application);
+    require(artifact, build.directory());
   }
 
   /** An annotation compiles only in a module that has its artifact. */
   public void requireForEntities() throws IOException {
-    for (Path module : withDependencies(application)) {
+    for (Path module :
+        Stream.concat(Stream.of(build.directory()), build.modules().stream()).toList()) {
       Set<String> artifacts = new TreeSet<>();
       if (Files.isDirectory(module.resolve("src/main"))) {
         ProjectFiles.below(module.resolve("src/main"), path -> false)
@@ -61,7 +62,7 @@ public final class MissingDependencies {
   }
 
   private void require(String artifact, Path module) throws IOException {
-    if (!Build.in(module).has(artifact)) {
+    if (!build.of(module).has(artifact)) {
       missing.computeIfAbsent(module, each -> new ArrayList<>()).add(artifact);
     }
   }
@@ -75,9 +76,10 @@ public final class MissingDependencies {
     List<String> steps = new ArrayList<>();
     for (Map.Entry<Path, List<String>> each : missing.entrySet()) {
       Path module = each.getKey();
-      GradleBuild gradle = GradleBuild.in(module);
+      GradleBuild gradle = build.files().gradle(module);
       String file =
-          Build.in(module)
+          build
+              .of(module)
               .file()
               .map(it -> it.file().name())
               .orElse(gradle.text().isBlank() ? "pom.xml" : "build.gradle");
@@ -85,14 +87,13 @@ public final class MissingDependencies {
       // next to the BOM, an upgrade would miss a second version
       boolean hasBom =
           isMaven
-              ? importsBom(MavenBuild.in(module))
-              : gradle.appliesLatchkey()
-                  || GradleBuild.withoutComments(module.resolve(file)).contains(BOM);
+              ? importsBom(build.files().maven(module))
+              : gradle.appliesLatchkey() || build.files().text(module.resolve(file)).contains(BOM);
       Optional<String> version = hasBom ? Optional.empty() : own;
       steps.add(
           "Add to the dependencies in %s%s:\n\n%s"
               .formatted(
-                  application.relativize(module.resolve(file)),
+                  build.directory().relativize(module.resolve(file)),
                   isMaven ? "" : own.map(it -> repository(gradle, it)).orElse(""),
                   each.getValue().stream()
                       .map(it -> declaration(it, version, isMaven).indent(4))
@@ -122,9 +123,5 @@ public final class MissingDependencies {
             .formatted(artifact, version.map("  <version>%s</version>\n"::formatted).orElse(""))
         : "implementation(\"dev.latchkey:%s%s\")"
             .formatted(artifact, version.map(":"::concat).orElse(""));
-  }
-
-  private static List<Path> withDependencies(Path module) throws IOException {
-    return Stream.concat(Stream.of(module), Build.in(module).modules().stream()).toList();
   }
 }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
@@ -82,7 +81,7 @@ public final class NewProperties {
    */
   public Place place(@Nullable String profile) throws IOException {
     Optional<String> main = existing(MAIN_FOLDERS, null);
-    List<Path> modules = List.copyOf(Build.in(project.directory()).modules());
+    List<Path> modules = List.copyOf(project.build().modules());
     boolean hasFile =
         existing(MAIN_FOLDERS, profile).isPresent()
             || names(List.of(MAIN, MAIN + "config/"), profile)
@@ -246,7 +245,7 @@ public final class NewProperties {
 
   /** A class path has only one resource of a name, so a new file must not hide another one. */
   private String unused(String folder, @Nullable String profile) throws IOException {
-    List<Path> modules = new ArrayList<>(Build.in(project.directory()).modules());
+    List<Path> modules = new ArrayList<>(project.build().modules());
     modules.add(project.directory());
     String extension = existing(MAIN_FOLDERS, null).orElse("").replaceFirst(".*\\.", ".");
     return names(folder.equals(MAIN) ? List.of(MAIN, MAIN + "config/") : List.of(folder), profile)

@@ -11,6 +11,9 @@ public final class MainClass {
 
   private static final Pattern ANNOTATION = Pattern.compile("(?m)^[ \\t]*@SpringBootApplication");
 
+  private static final Pattern START =
+      Pattern.compile("\\bmain\\s*\\(|Spring(?:Boot)?Application|SpringBootServletInitializer");
+
   private MainClass() {}
 
   public static boolean isIn(TextFile file) {
@@ -18,12 +21,22 @@ public final class MainClass {
   }
 
   public static boolean isIn(Path module) {
+    return sources(module).stream().anyMatch(MainClass::isIn);
+  }
+
+  /** Returns whether a module has sources, and none of them could start an application. */
+  public static boolean isRuledOutIn(Path module) {
+    List<TextFile> sources = sources(module);
+    return !sources.isEmpty() && sources.stream().noneMatch(it -> START.matcher(it.text()).find());
+  }
+
+  private static List<TextFile> sources(Path module) {
     Path main = module.resolve("src/main");
     List<TextFile> sources = new ArrayList<>();
     if (Files.isDirectory(main)) {
       ProjectFiles.below(main, path -> false)
           .read(name -> FileKind.of(name) == FileKind.SOURCE, sources::add);
     }
-    return sources.stream().anyMatch(MainClass::isIn);
+    return sources;
   }
 }

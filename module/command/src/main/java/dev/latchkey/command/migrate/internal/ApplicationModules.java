@@ -29,8 +29,9 @@ record ApplicationModules(Set<String> directories, Set<String> files) {
   private static final Pattern IN_MODULE = Pattern.compile("(.+?)/(src/main/.+)");
 
   static ApplicationModules below(
-      Path root, Scan scan, ApplicationFiles own, ModuleFiles libraries, JasyptMarkers markers)
+      Build build, Scan scan, ApplicationFiles own, ModuleFiles libraries, JasyptMarkers markers)
       throws IOException {
+    Path root = build.directory();
     Set<String> withHits = scan.hits().stream().map(Hit::file).collect(Collectors.toSet());
     Set<Path> startable = new HashSet<>();
     Set<Path> candidates = new HashSet<>();
@@ -53,12 +54,13 @@ record ApplicationModules(Set<String> directories, Set<String> files) {
       }
     }
     candidates.addAll(startable);
-    Map<Path, List<Path>> applications = Build.modulesOfEach(candidates);
-    applications.values().stream()
-        .flatMap(List::stream)
-        .filter(each -> !startable.contains(each))
-        .toList()
-        .forEach(applications::remove);
+    Set<Path> used = build.usedBy(List.copyOf(candidates));
+    Map<Path, List<Path>> applications = new HashMap<>();
+    for (Path each : candidates) {
+      if (startable.contains(each) || !used.contains(each)) {
+        applications.put(each, build.of(each).modules());
+      }
+    }
     ApplicationModules found = new ApplicationModules(new TreeSet<>(), new HashSet<>());
     withSecrets.forEach(
         (name, parts) -> {

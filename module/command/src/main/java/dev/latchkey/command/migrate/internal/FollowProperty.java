@@ -2,7 +2,6 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.BuildFile;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.NewProperties;
@@ -90,7 +89,7 @@ final class FollowProperty {
         configuration.stream()
             .filter(each -> each.profile() == null && each.folder().isEmpty())
             .map(ConfigurationFile::file)
-            .filter(each -> !Build.in(project.directory()).expandedFiles().contains(each.name()))
+            .filter(each -> !project.build().expandedFiles().contains(each.name()))
             .sorted(Comparator.comparing(each -> !changing.contains(each)))
             .toList();
     for (TextFile file : general) {

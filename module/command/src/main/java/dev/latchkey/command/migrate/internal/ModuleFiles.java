@@ -3,7 +3,6 @@ package dev.latchkey.command.migrate.internal;
 import static dev.latchkey.command.migrate.internal.ImportLocation.RESOURCES;
 
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
@@ -35,7 +34,7 @@ final class ModuleFiles {
 
   private static final Path MAIN = Path.of("src", "main");
 
-  private final Path directory;
+  private final Project project;
   private final Map<Path, Scan> modules;
 
   /** The application's files, and the resources of modules that no earlier resource hides. */
@@ -44,8 +43,8 @@ final class ModuleFiles {
   private final ApplicationFiles loaded;
 
   private ModuleFiles(
-      Path directory, Map<Path, Scan> modules, Scan classPath, ApplicationFiles loaded) {
-    this.directory = directory;
+      Project project, Map<Path, Scan> modules, Scan classPath, ApplicationFiles loaded) {
+    this.project = project;
     this.modules = modules;
     this.classPath = classPath;
     this.loaded = loaded;
@@ -56,7 +55,7 @@ final class ModuleFiles {
     SortedMap<String, Path> files = new TreeMap<>(own.files());
     List<Hit> hits = new ArrayList<>(own.hits());
     Map<String, String> notes = new TreeMap<>(own.notes());
-    for (Path module : Build.in(project.directory()).modules()) {
+    for (Path module : project.build().modules()) {
       if (Files.isDirectory(module.resolve(MAIN))) {
         Scan scan = Scan.of(module, false, ModuleFiles::isNotPackaged, own.rules(), step -> {});
         modules.put(module, scan);
@@ -74,7 +73,7 @@ final class ModuleFiles {
     }
     Scan all = new Scan(files, hits, List.of(), notes, own.coverage(), own.rules());
     return new ModuleFiles(
-        project.directory(), modules, all, ApplicationFiles.in(all, project.configurationNames()));
+        project, modules, all, ApplicationFiles.in(all, project.configurationNames()));
   }
 
   private static boolean isNotPackaged(Path path) {
@@ -88,11 +87,11 @@ final class ModuleFiles {
 
   /** The modules' sources, and their resources that the application has no copy of. */
   List<TextFile> sources() throws IOException {
-    return Build.in(directory).sourcesOfModules().stream()
+    return project.build().sourcesOfModules().stream()
         .filter(
             each -> {
               int start = each.name().indexOf(RESOURCES);
-              return start < 0 || Files.notExists(directory.resolve(each.name().substring(start)));
+              return start < 0 || Files.notExists(project.directory().resolve(each.name().substring(start)));
             })
         .toList();
   }
@@ -179,6 +178,6 @@ final class ModuleFiles {
   }
 
   private String prefix(Path module) {
-    return directory.relativize(module).toString().replace('\\', '/') + "/";
+    return project.directory().relativize(module).toString().replace('\\', '/') + "/";
   }
 }

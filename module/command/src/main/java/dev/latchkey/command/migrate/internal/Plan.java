@@ -6,7 +6,6 @@ import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.StoreName;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.BuildFile;
 import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.command.internal.edit.ChangedFile;
@@ -85,7 +84,7 @@ public final class Plan {
     this.rules = scan.rules();
     this.jasypt = jasypt;
     this.advice = project.advice();
-    this.expanded = Build.in(project.directory()).expandedFiles();
+    this.expanded = project.build().expandedFiles();
     ApplicationFiles application = ApplicationFiles.in(scan, project.configurationNames());
     List<ConfigurationFile> configuration = application.read();
     List<Setting> settings =
@@ -127,7 +126,7 @@ public final class Plan {
       }
     }
     advised.addAll(defaults.kept());
-    Optional<BuildFile> build = Build.in(project.directory()).file();
+    Optional<BuildFile> build = project.build().file();
     if (jasypt != null || build.filter(each -> each.has(BuildFile.JASYPT)).isPresent()) {
       needsJasypt |=
           manual.addAll(
@@ -137,7 +136,7 @@ public final class Plan {
       // With a bootstrap file, Spring Cloud Vault reads its paths without an import.
       add(
           build.get(),
-          Build.in(project.directory()).has("latchkey-spring-boot-starter"),
+          project.build().has("latchkey-spring-boot-starter"),
           !cloud.byHand().isEmpty() || (imported.isEmpty() && OtherFiles.hasBootstrap(scan)));
     }
     FollowProperty follow = FollowProperty.of(configuration, scan.files());
@@ -150,7 +149,7 @@ public final class Plan {
     }
     manual.addAll(libraries.manual(annotated, markers));
     ApplicationModules below =
-        ApplicationModules.below(project.directory(), scan, application, libraries, markers);
+        ApplicationModules.below(project.build(), scan, application, libraries, markers);
     this.others =
         new OtherFiles(scan, application, annotated, libraries, below, local, path, advice);
     manual.addAll(others.manual(advised));

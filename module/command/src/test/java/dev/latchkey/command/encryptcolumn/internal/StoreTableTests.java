@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.build.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class StoreTableTests {
             .withProperty("spring.flyway.locations", "classpath:db,filesystem:../schema");
 
     assertThat(
-            new StoreTable(project, environment, new Console())
+            new StoreTable(Build.in(project), environment, new Console())
                 .creatorOf("shop.latchkey_keysets")
                 .isPresent())
         .isEqualTo(creates);

@@ -60,6 +60,7 @@ class BuildTests {
     assertThat(build.has("spring-cloud-starter-vault-config")).isFalse();
 
     write(name, start + declaration + end);
+    build = Build.in(directory);
     assertThat(build.has("spring-cloud-starter-vault-config")).isTrue();
     assertThat(
             build

@@ -42,7 +42,7 @@ class MissingDependenciesTests {
 
   private String advice(String file, String text, String version) throws IOException {
     Files.writeString(project.resolve(file), text);
-    MissingDependencies missing = new MissingDependencies(project);
+    MissingDependencies missing = new MissingDependencies(Build.in(project));
     missing.require("latchkey-spring-boot-starter");
     missing.require("latchkey-jpa");
     return String.join("\n", missing.steps(Optional.of(version)));

@@ -1,0 +1,58 @@
+package dev.latchkey.command.internal.build;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** Reads each POM and each script of a build once, when it is first needed. */
+final class BuildFiles {
+
+  private final Memo<Path, Optional<Element>> poms = new Memo<>(PomXml::read);
+  private final Memo<Path, String> texts = new Memo<>(GradleBuild::withoutComments);
+  private final Memo<Path, MavenBuild> maven = new Memo<>(it -> MavenBuild.in(it, this::pom));
+  private final Memo<Path, Optional<GradleModules>> settings =
+      new Memo<>(it -> GradleModules.in(it, this));
+
+  /** Returns the root element; empty if the file is missing or cannot be read. */
+  Optional<Element> pom(Path file) {
+    try {
+      return poms.get(file.toRealPath()); // each module has its own way to the parent
+    } catch (IOException ex) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a file of Gradle without its comments; empty if it is missing or cannot be read. */
+  String text(Path file) {
+    return texts.get(file);
+  }
+
+  MavenBuild maven(Path module) {
+    return maven.get(module);
+  }
+
+  GradleBuild gradle(Path module) {
+    return GradleBuild.in(module, gradleRoot(module), this::text);
+  }
+
+  Path gradleRoot(Path module) {
+    return gradleAround(module).map(GradleModules::root).orElse(module);
+  }
+
+  /** A generated module often keeps its own settings, which the build that includes it ignores. */
+  Optional<GradleModules> gradleAround(Path module) {
+    return Stream.iterate(module, Objects::nonNull, Path::getParent)
+        .flatMap(root -> settings.get(root).stream())
+        .reduce((inner, outer) -> outer.includes(inner) ? outer : inner);
+  }
+
+  /** Returns the text that configures a module of Gradle, also one without settings. */
+  String configurationOf(Path module) {
+    return gradleAround(module)
+        .orElseGet(() -> new GradleModules(module, "", this))
+        .configurationOf(module);
+  }
+}
