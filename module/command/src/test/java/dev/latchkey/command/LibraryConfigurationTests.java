@@ -85,6 +85,24 @@ class LibraryConfigurationTests {
   }
 
   @Test
+  void grantsNoPathOfLibrariesAmongWhichMavenProfilesChoose() {
+    String uses = "<dependencies><dependency><artifactId>%s</artifactId></dependency></dependencies>";
+    root.file("pom.xml", "<project><module>web</module><module>db</module><module>mail</module></project>");
+    db.file("pom.xml", "<project><artifactId>db</artifactId></project>").resource(FILE, REFERENCE);
+    mail.file("pom.xml", "<project><artifactId>mail</artifactId></project>")
+        .resource(FILE, REFERENCE.replace("/db", "/mail"));
+    web.resource("application-prod.yml", VAULT + "\na: ${vault@secret/web#a}")
+        .file(
+            "pom.xml",
+            "<project><profiles><profile><activation><activeByDefault>true</activeByDefault></activation>%s</profile><profile>%s</profile></profiles></project>"
+                .formatted(uses.formatted("db"), uses.formatted("mail")));
+
+    assertThat(run("policy", 0))
+        .contains("secret/data/web", "in a Maven profile")
+        .doesNotContain("secret/data/db", "secret/data/mail");
+  }
+
+  @Test
   void leavesTheAtSignsOfAnImportThatIsNotFiltered() {
     web.resource("application.properties", "spring.config.import=classpath:db.properties");
     db.resource("db.properties", "latchkey.sealed-file=classpath:@a@b.sealed");

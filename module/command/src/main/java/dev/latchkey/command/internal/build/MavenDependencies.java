@@ -22,6 +22,10 @@ record MavenDependencies(MavenBuild build, BiFunction<String, String, Optional<P
 
   private static final String DECLARED = "dependencies/dependency";
 
+  private static final String PROFILES = "profiles/profile";
+
+  private static final String DEFAULT = "activation/activeByDefault";
+
   /**
    * @param isApplication false for a library, whose optional dependencies are not passed on
    */
@@ -30,24 +34,17 @@ record MavenDependencies(MavenBuild build, BiFunction<String, String, Optional<P
     List<Element> boot = build.plugin("spring-boot-maven-plugin").toList();
     boolean hasOptional =
         boot.isEmpty() || boot.stream().anyMatch(it -> isTrue(it, "configuration/includeOptional"));
-    List<Element> always =
-        Stream.concat(
-                build.at(DECLARED),
-                build
-                    .at("profiles/profile")
-                    .filter(it -> isTrue(it, "activation/activeByDefault"))
-                    .flatMap(it -> at(it, DECLARED)))
-            .toList();
+    List<Element> always = Stream.concat(build.at(DECLARED), ofDefaultProfiles()).toList();
     List<ModuleDependency> found = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (Element each :
-        Stream.concat(always.stream(), build.at("profiles/profile/" + DECLARED)).toList()) {
+        Stream.concat(always.stream(), build.at(PROFILES + "/" + DECLARED)).toList()) {
       String name = text(each, "artifactId");
-      Optional<Path> module = modules.apply(text(each, "groupId"), name);
-      if (module.isEmpty() || isForTests(each) || !seen.add(name)) {
+      Optional<Path> module = module(each);
+      if (module.isEmpty() || !seen.add(name)) {
         continue;
       }
-      String scope = managed(each, "scope").findFirst().orElse("compile");
+      String scope = scope(each);
       boolean isOptional = isTrue(each, "optional");
       boolean isRuntime = scope.matches("compile|runtime") && (isApplication || !isOptional);
       if (isRuntime || (scope.equals("provided") && isApplication && !boot.isEmpty())) {
@@ -60,6 +57,41 @@ record MavenDependencies(MavenBuild build, BiFunction<String, String, Optional<P
       }
     }
     return found;
+  }
+
+  /** Another profile replaces the default ones, so only the modules that it shares are certain. */
+  private Stream<Element> ofDefaultProfiles() {
+    List<Set<Path>> alternatives =
+        build
+            .at(PROFILES)
+            .filter(it -> !isTrue(it, DEFAULT))
+            .map(
+                profile ->
+                    at(profile, DECLARED)
+                        .flatMap(
+                            it -> module(it).filter(path -> !scope(it).equals("test")).stream())
+                        .collect(toSet()))
+            .filter(it -> !it.isEmpty())
+            .toList();
+    return build
+        .at(PROFILES)
+        .filter(it -> isTrue(it, DEFAULT))
+        .flatMap(it -> at(it, DECLARED))
+        .filter(
+            it ->
+                alternatives.stream()
+                    .allMatch(other -> module(it).filter(other::contains).isPresent()));
+  }
+
+  /** Returns the module whose main jar a dependency names. */
+  private Optional<Path> module(Element dependency) {
+    return modules
+        .apply(text(dependency, "groupId"), text(dependency, "artifactId"))
+        .filter(it -> !isForTests(dependency));
+  }
+
+  private String scope(Element dependency) {
+    return managed(dependency, "scope").findFirst().orElse("compile");
   }
 
   /** The texts in a dependency, and then in its entries in {@code dependencyManagement}. */

@@ -154,6 +154,26 @@ class RuntimeModulesTests {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "'', [db], [api]",
+    "db, [api][db], [db]",
+    "db, [db], [driver]",
+    "db, [db], [api <scope>test</scope>]",
+    "db api, [db], <activation><activeByDefault>true</activeByDefault></activation>[api]"
+  })
+  void reliesOnADefaultProfileOfMavenUnlessAnotherProfileReplacesItsModules(
+      String modules, String byDefault, String other) throws IOException {
+    String profiles =
+        "<profiles><profile><activation><activeByDefault>true</activeByDefault></activation>%s</profile><profile>%s</profile></profiles>"
+            .formatted(byDefault, other);
+    maven(profiles, "", "");
+    assertThat(names(web().runtimeModules())).isEqualTo(modules);
+
+    maven("", profiles, "");
+    assertThat(names(web().runtimeModules())).isEqualTo(modules);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"<name>&copy; A &amp; B&nbsp;</name>", "<!-- Müller -->"})
   void readsThePomsThatMavenAccepts(String text) throws IOException {
     maven(text + "[api]", text, text + "[db]");
