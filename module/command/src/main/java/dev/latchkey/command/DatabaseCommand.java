@@ -82,10 +82,7 @@ final class DatabaseCommand implements Runnable {
   public void run() {
     ConfigurableEnvironment environment = project.environment();
     String name =
-        environment
-            .getProperty("spring.application.name", "shop")
-            .toLowerCase(Locale.ROOT)
-            .replaceAll("\\W|^(?=\\d)", "_");
+        applicationName(environment).toLowerCase(Locale.ROOT).replaceAll("\\W|^(?=\\d)", "_");
     String given = url != null ? url : configuredUrl(environment, name);
     String jdbc = R2dbcUrl.toJdbc(given);
     String type = R2dbcUrl.is(given) ? "R2DBC" : "JDBC";
@@ -142,7 +139,8 @@ final class DatabaseCommand implements Runnable {
             case properties -> text(properties, isReactive);
             case policy ->
                 PolicyKind.pipeable(
-                    project.build()
+                    project
+                        .build()
                         .expandedFiles()
                         .explaining(() -> ConfiguredPolicies.of("application", environment)));
           });
@@ -150,6 +148,16 @@ final class DatabaseCommand implements Runnable {
         console.line("");
       }
     }
+  }
+
+  private String applicationName(ConfigurableEnvironment environment) {
+    return environment.containsProperty("spring.application.name")
+        ? project
+            .resources()
+            .ownName(environment)
+            .map(environment::resolveRequiredPlaceholders)
+            .orElse(String.valueOf(project.directory().getFileName()))
+        : "shop";
   }
 
   /**

@@ -21,6 +21,9 @@ class LibraryConfigurationTests {
 
   private static final String INIT = "init --no-server --secrets-only --used-before no --apply";
 
+  private static final String INIT_VAULT =
+      "init --vault https://127.0.0.1:1 --used-before no --apply";
+
   private static final String FILE = "application-db.properties";
 
   private static final String REFERENCE = "db.password=${vault@secret/db#password}";
@@ -86,8 +89,11 @@ class LibraryConfigurationTests {
 
   @Test
   void grantsNoPathOfLibrariesAmongWhichMavenProfilesChoose() {
-    String uses = "<dependencies><dependency><artifactId>%s</artifactId></dependency></dependencies>";
-    root.file("pom.xml", "<project><module>web</module><module>db</module><module>mail</module></project>");
+    String uses =
+        "<dependencies><dependency><artifactId>%s</artifactId></dependency></dependencies>";
+    root.file(
+        "pom.xml",
+        "<project><module>web</module><module>db</module><module>mail</module></project>");
     db.file("pom.xml", "<project><artifactId>db</artifactId></project>").resource(FILE, REFERENCE);
     mail.file("pom.xml", "<project><artifactId>mail</artifactId></project>")
         .resource(FILE, REFERENCE.replace("/db", "/mail"));
@@ -110,12 +116,39 @@ class LibraryConfigurationTests {
     assertThat(run("check", 1)).contains("@a@b.sealed");
   }
 
-  @Test
-  void takesNoPathFromANameThatOtherApplicationsMayShare() {
+  @ParameterizedTest
+  @ValueSource(strings = {"shop", "${SPRING_APPLICATION_NAME:shop}"})
+  void takesNoPathFromANameThatOtherApplicationsMayShare(String name) {
     web.resource("application.yml", "a.password: Zk48qLp2");
-    db.resource("application.properties", "spring.application.name=shop");
+    db.resource("application.properties", "spring.application.name=" + name);
 
     assertThat(run("migrate", 0)).contains("secret/web#a.password", "named after the directory");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"spring.application.name: store, store, false", "a: b, web, true"})
+  void takesNoOwnerPolicyOrRoleFromTheNameOfALibrary(String line, String name, boolean warns) {
+    web.resource("application.yml", line);
+    db.resource("application.properties", "spring.application.name=core");
+
+    String printed = run(INIT_VAULT, 0);
+
+    assertThat(printed)
+        .contains("policy write %s-prod".formatted(name), "role/%s-prod".formatted(name))
+        .doesNotContain("core-prod");
+    assertThat(printed.contains("only set by a library")).isEqualTo(warns);
+    assertThat(web.resource("application-prod.yml")).content().contains(name + "-prod");
+    assertThat(run("database postgres --part properties", 0))
+        .contains("/" + name)
+        .doesNotContain("core");
+  }
+
+  @Test
+  void keepsAnOwnerAndAPolicyThatHaveTheNameOfALibrary() {
+    db.resource("application.properties", "spring.application.name=core");
+    web.resource("application-prod.yml", VAULT + "\nlatchkey.owner: core-prod\n");
+
+    assertThat(run(INIT_VAULT, 0)).contains("policy write core-prod").doesNotContain("web-prod");
   }
 
   @Test

@@ -97,6 +97,23 @@ class MigrateProfilesIntegrationTests {
   }
 
   @Test
+  void namesThePolicyAfterTheApplicationAndNotAfterItsLibrary() throws Exception {
+    project
+        .file("settings.gradle", "include 'core'")
+        .file("build.gradle", "api project(':core')")
+        .file("core/src/main/resources/application.properties", "spring.application.name=core")
+        .resource("application.yml", "spring.application.name: " + name)
+        .resource("application-prod.properties", vault + "a.password=Zk48qLp2-1");
+
+    Run applied = run(operator, "migrate", "--apply", "--profiles", "prod");
+
+    List<String> advice = Terminal.advisedBy(applied);
+    assertThat(advice).singleElement().asString().endsWith(" " + name + "-prod -");
+    assertThat(applied.out()).contains(name + "-prod: attach this policy", "instead of core-prod");
+    assertChecks(advice, "prod", "/prod#a", "--profiles", "prod");
+  }
+
+  @Test
   void givesAGroupWithFurtherSecretsItsOwnPolicy() throws Exception {
     configure("spring.profiles.group.worker=prod\nspring.profiles.group.live=prod");
     project.resource(

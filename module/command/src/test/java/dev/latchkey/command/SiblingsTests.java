@@ -185,6 +185,21 @@ class SiblingsTests {
   }
 
   @Test
+  void initKeepsThePoliciesOfJoinedApplicationsApartIfALibrarySetsTheirName() {
+    new TestProject(home.resolve("club/domain"))
+        .resource("config/application.properties", "spring.application.name=core");
+    String options = "--vault https://127.0.0.1:8200";
+    String login = "latchkey.vault.authentication=token\n";
+    init(web.resource(PROD, login), options);
+    admin.resource(PROD, login + "latchkey.owner=web-prod\n");
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(init(admin, options)).contains("policy write admin-prod");
+    }
+    assertThat(init(web, options)).contains("policy write web-prod");
+  }
+
+  @Test
   void initKeepsThePolicyOfApplicationsThatShareALogin() {
     String lines = VAULT + "\nlatchkey.owner=shop-prod\nlatchkey.vault.authentication=token\n";
     admin.resource(PROD, lines);

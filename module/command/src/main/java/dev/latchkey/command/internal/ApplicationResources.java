@@ -11,9 +11,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
 
 /**
  * Finds the source file of a resource on an application's class path. The application's own file
@@ -87,6 +93,30 @@ public record ApplicationResources(Build build, ClassLoader classes, Consumer<St
         "the command does not read %s, since %s"
             .formatted(names(found.stream().map(it -> in(it, name)), " or "), reason));
     return application();
+  }
+
+  /**
+   * Returns the application's name with its placeholders; empty if it has none, or if only a
+   * library sets it, which other applications may share.
+   */
+  public Optional<String> ownName(ConfigurableEnvironment environment) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.of("spring.application.name");
+    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        .filter(
+            it ->
+                !(it.getUnderlyingSource() instanceof PropertySource<?> file
+                    && libraryOf(file).isPresent()))
+        .flatMap(it -> Stream.ofNullable(it.getConfigurationProperty(name)))
+        .findFirst()
+        .map(it -> it.getValue().toString());
+  }
+
+  /** Returns the library from whose file Spring Boot has loaded some properties. */
+  public Optional<Path> libraryOf(PropertySource<?> source) {
+    String name = source.getName().replace('\\', '/');
+    return libraries().certain().stream()
+        .filter(it -> name.contains(in(it, "").toString().replace('\\', '/')))
+        .findFirst();
   }
 
   /** Names files or directories relative to the application. */

@@ -18,15 +18,24 @@ public record PolicyName(String application) {
   private static final String ROLE_ID = "latchkey.vault.app-role.role-id";
 
   /**
-   * Takes the name of the application, or else of its directory.
+   * Takes the application's own name, or else the name of its directory.
    *
    * @param files the configuration without the variables of this shell
    */
-  public static PolicyName in(ConfigurableEnvironment files, Path directory) {
+  public static PolicyName own(ConfigurableEnvironment files, ApplicationResources resources) {
+    return of(
+        resources.ownName(files).map(files::resolvePlaceholders).orElse(""),
+        resources.application());
+  }
+
+  /** Takes the name with which the application runs, even if a library sets it. */
+  public static PolicyName running(ConfigurableEnvironment files, Path directory) {
+    return of(Environments.text("spring.application.name", files), directory);
+  }
+
+  private static PolicyName of(String name, Path directory) {
     return new PolicyName(
-        Stream.of(
-                Environments.text("spring.application.name", files),
-                String.valueOf(directory.getFileName()))
+        Stream.of(name, String.valueOf(directory.getFileName()))
             .filter(each -> !each.contains("${"))
             .map(StoreName::of)
             .filter(each -> !each.isEmpty())
@@ -56,11 +65,11 @@ public record PolicyName(String application) {
       return recorded(profiles, Stream.of(owner, Environments.text(ROLE_ID, files)));
     }
     boolean isTaken =
-        !in(files, project.directory()).gives(owner, profiles)
+        !gives(owner, profiles, files, project.resources())
             && sharing.stream()
                 .anyMatch(
                     it ->
-                        it.ask(selection, other -> in(other, it.directory()).gives(owner, profiles))
+                        it.ask(selection, other -> gives(owner, profiles, other, it.resources()))
                             .orElse(false));
     return recorded(
         profiles,
@@ -70,9 +79,15 @@ public record PolicyName(String application) {
             isTaken ? "" : owner));
   }
 
-  private boolean gives(String owner, List<String> profiles) {
-    return profiles.stream()
-        .anyMatch(it -> owner.equals((application + "-" + it).replace('.', '-')));
+  /** Earlier releases also named an owner after a library's {@code spring.application.name}. */
+  private static boolean gives(
+      String owner,
+      List<String> profiles,
+      ConfigurableEnvironment files,
+      ApplicationResources resources) {
+    return Stream.of(own(files, resources), running(files, resources.application()))
+        .flatMap(name -> profiles.stream().map(it -> name.application + "-" + it))
+        .anyMatch(it -> owner.equals(it.replace('.', '-')));
   }
 
   /** Returns the name for profiles that are not set up. */

@@ -19,7 +19,6 @@ import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.command.migrate.internal.Deployments;
 import dev.latchkey.command.migrate.internal.EnvFile;
 import dev.latchkey.command.migrate.internal.Jasypt;
-import dev.latchkey.command.migrate.internal.LibraryLines;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
@@ -309,7 +308,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private void printTarget(String store, ConfigurableEnvironment environment) {
     console.print("Store: %s\n".formatted(store));
-    if (path == null && new LibraryLines(project, environment).ownName().isEmpty()) {
+    if (path == null && project.resources().ownName(environment).isEmpty()) {
       console.print(
           ("Warning: the path %s is named after the directory, which other applications may share."
                   + "\nTo choose it, set spring.application.name, or add --path.\n")
@@ -339,7 +338,12 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private String name(ConfigurableEnvironment environment) {
     String directory = String.valueOf(project.directory().getFileName());
-    return StoreName.of(new LibraryLines(project, environment).ownName().orElse(directory));
+    return StoreName.of(
+        project
+            .resources()
+            .ownName(environment)
+            .map(environment::resolveRequiredPlaceholders)
+            .orElse(directory));
   }
 
   private @Nullable Jasypt jasypt(ConfigurableEnvironment environment) throws IOException {

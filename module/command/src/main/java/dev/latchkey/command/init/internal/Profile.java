@@ -117,6 +117,6 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
 
   /** The name of the application, or else of its directory, in the characters of an owner. */
   String application(Path directory) {
-    return PolicyName.in(environment, directory).application().replace('.', '-');
+    return PolicyName.running(environment, directory).application().replace('.', '-');
   }
 }

@@ -81,7 +81,7 @@ final class Setup {
 
   /** Two applications can have the same name, but must not get the same keys or policy for that. */
   private String newName() {
-    String application = PolicyName.in(profile.environment(), project.directory()).application();
+    String application = PolicyName.own(profile.environment(), project.resources()).application();
     return Stream.concat(
             Stream.of(application, String.valueOf(project.directory().getFileName())),
             Stream.iterate(2, it -> it + 1).map(it -> application + "-" + it))
@@ -313,10 +313,10 @@ final class Setup {
           "the profile keeps its latchkey.store.type=%s, which instances cannot share. If it has no keys yet, remove that line, and run the command again."
               .formatted(text(STORE)));
     }
-    if (added.containsKey(OWNER) && !profile.has(Profile.NAME)) {
+    if (added.containsKey(OWNER) && project.resources().ownName(profile.environment()).isEmpty()) {
       warnings.add(
-          "spring.application.name is not set, so the owner %s is named after the directory. No other application in the same store may have that owner."
-              .formatted(name()));
+          "spring.application.name is %s, so the owner %s is named after the directory. No other application in the same store may have that owner."
+              .formatted(profile.has(Profile.NAME) ? "only set by a library" : "not set", name()));
     }
     otherOwners()
         .forEach(

@@ -7,26 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
 /** Finds the lines of libraries that compete with a line of the application. */
-public record LibraryLines(Project project, ConfigurableEnvironment environment) {
-
-  /** The application's name, unless only a library sets it, which other applications may share. */
-  public Optional<String> ownName() {
-    String name = "spring.application.name";
-    if (!define(name)) {
-      return Optional.ofNullable(environment.getProperty(name));
-    }
-    return environment.getPropertySources().stream()
-        .filter(it -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(it))
-        .filter(it -> it.containsProperty(name) && defining(name, it).isEmpty())
-        .findFirst()
-        .map(it -> environment.resolveRequiredPlaceholders(String.valueOf(it.getProperty(name))));
-  }
+record LibraryLines(Project project, ConfigurableEnvironment environment) {
 
   boolean define(String name) {
     return environment.getPropertySources().stream().anyMatch(it -> defining(name, it).isPresent());
@@ -68,9 +54,10 @@ public record LibraryLines(Project project, ConfigurableEnvironment environment)
                 .map(each -> String.valueOf(file.getProperty(each)))
                 .map(value -> value.replaceFirst("^\\$\\{(\\w+)(?::.*)?}$", "$1"))
                 .anyMatch(it -> new VariableNames(Set.of(it)).supplying(name).isEmpty());
-    return project.resources().libraries().certain().stream()
-        .filter(each -> defines && isFrom(each.resolve(RESOURCES).toString(), source))
-        .findFirst()
+    return project
+        .resources()
+        .libraryOf(source)
+        .filter(each -> defines)
         .map(each -> project.resources().names(Stream.of(each), ""));
   }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,25 +105,41 @@ public final class NewPolicies {
       toAttach.add(
           "%s: attach this policy to the login that is used with %s, since %s lacks some of its paths"
               .formatted(name, selection, usual));
+    } else if (application == null) {
+      adviseIfRenamed(selection, name);
     }
     Advice advice =
         selection.equals(project.selection()) ? project.advice() : project.advice().with(selection);
     commands.add(advice.forVaultAmong(policy).writePolicy(name, namespace));
   }
 
+  /** A role may have the policy that an earlier release named after a library. */
+  private void adviseIfRenamed(Selection selection, String name) {
+    ConfigurableEnvironment files = Environments.onlyFiles(project.environment(selection));
+    String shared = PolicyName.running(files, project.directory()).forNew(selection);
+    if (!name.equals(shared) && recorded(selection, files).isEmpty()) {
+      toAttach.add(
+          "%s: attach this policy to the application's role, instead of %s if the role has that policy. A library sets that name, so other applications may share it"
+              .formatted(name, shared));
+    }
+  }
+
   private PolicyName names(ConfigurableEnvironment environment) {
     return application == null
-        ? PolicyName.in(Environments.onlyFiles(environment), project.directory())
+        ? PolicyName.own(Environments.onlyFiles(environment), project.resources())
         : new PolicyName(application);
   }
 
-  /** A combination of profiles that the user did not select must not replace a profile's policy. */
   private String name(Selection selection, ConfigurableEnvironment environment) {
-    PolicyName names = names(environment);
+    return recorded(selection, environment).orElseGet(() -> names(environment).forNew(selection));
+  }
+
+  /** A combination of profiles that the user did not select must not replace a profile's policy. */
+  private Optional<String> recorded(Selection selection, ConfigurableEnvironment environment) {
     boolean isOneProfile = selection.profiles().size() == 1 && selection.platform() == null;
     return selection.equals(project.selection()) || isOneProfile
-        ? PolicyName.recordedIn(environment, project).orElseGet(() -> names.forNew(selection))
-        : names.forNew(selection);
+        ? PolicyName.recordedIn(environment, project)
+        : Optional.empty();
   }
 
   /**
