@@ -29,6 +29,10 @@ class MigrateModulesTests {
 
   private static final Pattern COPY = Pattern.compile("(?m)^(\\S+): .* copy it to (\\S+) in");
 
+  private static final Pattern PUT =
+      Pattern.compile(
+          "(?m)^(\\S+):\\d+ .*`latchkey secret put (\\S+ \\S+).*`, and replace the plaintext with (\\S+)");
+
   @TempDir private Path home;
 
   private SealedProject shop;
@@ -49,7 +53,7 @@ class MigrateModulesTests {
     "spring.config.import=classpath:storage.properties, storage.properties",
     "'', application.yml"
   })
-  void advisesACopyThatGivesTheApplicationTheSameSecret(String property, String file)
+  void printsStepsThatMoveTheSecretAndLeaveNoPlaintext(String property, String file)
       throws IOException {
     shop.configure(property);
     library
@@ -60,14 +64,39 @@ class MigrateModulesTests {
     String advice = shop.ok("migrate --apply");
     assertThat(advice)
         .contains("../storage/src/main/resources/" + file + ":1 db.password")
-        .doesNotContain("Zk48");
-    copyAsAdvised(advice);
-    assertThat(shop.ok("migrate --apply")).contains("delete it once").doesNotContain("copy it");
+        .doesNotContain("Zk48", "copy it");
+    putAsAdvised(advice);
+    assertThat(shop.ok("migrate --apply")).doesNotContain("db.password");
 
     String path = springsValue().replaceFirst("\\$\\{vault@(.*)#db.password}", "$1");
     assertThat(shop.ok("secret get --reveal", path).lines()).contains(SECRET);
     assertThat(shop.ok("check --profiles prod")).contains("#db.password: exists");
-    assertThat(library.resource(file)).hasContent(SECRET);
+    assertThat(path).as("a path without the application's own secrets").contains("/shared/");
+    assertThat(library.resource(file)).content().doesNotContain("Zk48");
+    assertThat(shop.files.resource(file)).doesNotExist();
+  }
+
+  @Test
+  void advisesNoReferenceWhereItCannotWorkAndNoStoreOfAnotherProfile() {
+    library
+        .resource("application-dev.yml", SECRET)
+        .resource(
+            "application.yml",
+            "spring.cloud.config.password: Zk48qLp2\n# a.password: Tq7vKp2mXw9z");
+
+    assertThat(shop.ok("migrate --profiles prod"))
+        .contains(
+            "put secret/shop/shared/storage/dev db.password --profiles dev",
+            "read before",
+            "in a comment")
+        .containsOnlyOnce("secret put");
+  }
+
+  @Test
+  void advisesToDeleteAFileThatTheApplicationHides() {
+    library.resource("application.properties", SECRET);
+
+    assertThat(shop.ok("migrate")).contains("delete it once").doesNotContain("secret put");
   }
 
   @Tag("thorough")
@@ -79,9 +108,9 @@ class MigrateModulesTests {
     "spring.profiles.include=db, application-db.yml",
     "'', config/application.properties"
   })
-  void advisesACopyThatGivesTheApplicationTheSameSecretInFurtherCases(String property, String file)
+  void printsStepsThatMoveTheSecretAndLeaveNoPlaintextInFurtherCases(String property, String file)
       throws IOException {
-    advisesACopyThatGivesTheApplicationTheSameSecret(property, file);
+    printsStepsThatMoveTheSecretAndLeaveNoPlaintext(property, file);
   }
 
   @ParameterizedTest
@@ -149,12 +178,16 @@ class MigrateModulesTests {
         .file("src/test/resources/application.yml", SECRET);
 
     String advice = shop.ok("migrate");
-    copyAsAdvised(advice);
+    putAsAdvised(advice);
 
     assertThat(advice)
-        .contains("unknown.yml:1 db.password", "secret put secret/shop S3_SECRET_KEY")
+        .contains(
+            "unknown.yml:1 db.password",
+            "secret put secret/shop S3_SECRET_KEY",
+            "files of @PropertySource")
         .doesNotContain("src/test");
-    assertThat(shop.ok("migrate")).contains("db.password: in a file of @PropertySource; run");
+    assertThat(library.resource("mail.properties"))
+        .hasContent("db.password: ${vault@secret/shop/shared/storage/mail#db.password}");
   }
 
   @Test
@@ -180,6 +213,14 @@ class MigrateModulesTests {
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).contains("Mail.java").doesNotContain("is a module");
+  }
+
+  private void putAsAdvised(String advice) throws IOException {
+    for (Matcher step = PUT.matcher(advice); step.find(); ) {
+      assertThat(shop.put(step.group(2), "Zk48qLp2").code()).isZero();
+      Path file = shop.files.directory().resolve(step.group(1));
+      Files.writeString(file, Files.readString(file).replace("Zk48qLp2", step.group(3)));
+    }
   }
 
   private void copyAsAdvised(String advice) throws IOException {

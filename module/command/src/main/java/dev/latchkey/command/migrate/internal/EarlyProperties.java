@@ -24,6 +24,9 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
  */
 record EarlyProperties(Set<String> referenced) {
 
+  static final String ADVICE =
+      "read before secrets are looked up; use an environment variable or a file";
+
   private static final Pattern NAME =
       Pattern.compile(
           "(?:latchkey(?!\\.keysets\\b.+\\.import-?[pP]assword$)"

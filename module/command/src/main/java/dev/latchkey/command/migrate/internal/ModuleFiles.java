@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The secrets in the modules on which an application depends. Other applications may read the same
- * files, with another store or none, so the command never changes them. It advises a copy in the
- * application instead, which hides the original on the class path and keeps its precedence.
+ * files, with another store or none, so the command never changes them. It says how to move them by
+ * hand.
  */
 final class ModuleFiles {
 
@@ -91,7 +91,8 @@ final class ModuleFiles {
         .filter(
             each -> {
               int start = each.name().indexOf(RESOURCES);
-              return start < 0 || Files.notExists(project.directory().resolve(each.name().substring(start)));
+              return start < 0
+                  || Files.notExists(project.directory().resolve(each.name().substring(start)));
             })
         .toList();
   }
@@ -106,7 +107,7 @@ final class ModuleFiles {
   }
 
   /** Names the secrets, and says how to move those that the application reads as properties. */
-  List<String> manual(PropertySourceFiles annotated, JasyptMarkers markers) {
+  List<String> manual(String path, PropertySourceFiles annotated, JasyptMarkers markers) {
     List<String> lines = new ArrayList<>();
     modules.forEach(
         (module, scan) -> {
@@ -118,7 +119,7 @@ final class ModuleFiles {
             boolean isRead = loaded.contains(name) || annotated.contains(name);
             List<String> steps =
                 isRead && Objects.equals(scan.files().get(name), classPath.files().get(name))
-                    ? howToMove(name, markers)
+                    ? howToMove(module, name, path, markers)
                     : unread(in(name, scan.hits()).toList(), isRead);
             steps.forEach(each -> lines.add(prefix(module) + each));
             if (in(name, scan.hits()).anyMatch(committed::contains)) {
@@ -129,15 +130,38 @@ final class ModuleFiles {
     return lines;
   }
 
-  private List<String> howToMove(String name, JasyptMarkers markers) {
+  private List<String> howToMove(Path module, String name, String path, JasyptMarkers markers) {
     List<String> lines = new ArrayList<>();
-    secrets(name, markers).forEach(each -> lines.add(each + ": in another module"));
-    if (leadsToSecrets(name, markers, new HashSet<>())) {
+    List<Setting> plaintext =
+        in(name, classPath.hits())
+            .filter(each -> !each.found().isExample() || each.setting().form() != Form.COMMENT)
+            .map(Hit::setting)
+            .filter(each -> !markers.occurIn(each.value()))
+            .distinct()
+            .toList();
+    if (!plaintext.isEmpty()) {
+      LibraryRecipe recipe = new LibraryRecipe(project, path, EarlyProperties.among(settings()));
+      ConfigurationFile file = named(name).findFirst().orElse(null);
+      plaintext.forEach(it -> lines.add(line(name, it, recipe.step(module, name, file, it))));
       lines.add(
-          "%1$s: not changed, since other applications may use it; to move the secrets that it %2$s, copy it to %1$s in this application, and run the command again"
-              .formatted(name, lines.isEmpty() ? "imports" : "has"));
+          name
+              + ": "
+              + LibraryRecipe.FOR_OTHERS
+              + (file == null ? ", and " + OtherFiles.ALLOW_PATHS : ""));
+    }
+    // only the command can decrypt a value, and only in a file of the application
+    encrypted(name, markers).forEach(it -> lines.add(line(name, it, "encrypted with jasypt")));
+    if (leadsToCiphertext(name, markers, new HashSet<>())) {
+      lines.add(
+          "%1$s: not changed, since other applications may use it; to move the encrypted values that it %2$s, once it has no plaintext secret, copy it to %1$s in this application, and run the command again"
+              .formatted(name, encrypted(name, markers).findAny().isEmpty() ? "imports" : "has"));
     }
     return lines;
+  }
+
+  private static String line(String file, Setting secret, String step) {
+    return "%s:%s %s: in another module; %s"
+        .formatted(file, secret.line(), SecretRules.withoutSecrets(secret.name()), step);
   }
 
   private static List<String> unread(List<Hit> hits, boolean isHidden) {
@@ -149,23 +173,19 @@ final class ModuleFiles {
     return hits.isEmpty() ? List.of() : List.of(OtherFiles.subject(hits) + step);
   }
 
-  private boolean leadsToSecrets(String name, JasyptMarkers markers, Set<String> seen) {
+  private boolean leadsToCiphertext(String name, JasyptMarkers markers, Set<String> seen) {
     return seen.add(name)
-        && (secrets(name, markers).findAny().isPresent()
+        && (encrypted(name, markers).findAny().isPresent()
             || named(name)
                 .flatMap(file -> configuration().stream().filter(file::imports))
-                .anyMatch(each -> leadsToSecrets(each.file().name(), markers, seen)));
+                .anyMatch(each -> leadsToCiphertext(each.file().name(), markers, seen)));
   }
 
-  private Stream<String> secrets(String name, JasyptMarkers markers) {
+  private Stream<Setting> encrypted(String name, JasyptMarkers markers) {
     return Stream.concat(
-            in(name, classPath.hits())
-                .filter(each -> !each.found().isExample() || each.setting().form() != Form.COMMENT)
-                .map(Hit::setting),
-            named(name)
-                .flatMap(each -> each.settings().stream())
-                .filter(each -> markers.occurIn(each.value())))
-        .map(it -> "%s:%s %s".formatted(name, it.line(), SecretRules.withoutSecrets(it.name())))
+            in(name, classPath.hits()).map(Hit::setting),
+            named(name).flatMap(each -> each.settings().stream()))
+        .filter(each -> markers.occurIn(each.value()))
         .distinct();
   }
 

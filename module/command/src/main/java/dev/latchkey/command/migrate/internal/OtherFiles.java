@@ -30,6 +30,9 @@ record OtherFiles(
     String storePath,
     Advice advice) {
 
+  static final String ALLOW_PATHS =
+      "allow these paths in the application's policy: policy and check do not read files of @PropertySource";
+
   /** The secrets of further files are only counted. */
   private static final int MAX_FILES = 5;
 
@@ -82,8 +85,7 @@ record OtherFiles(
     byFile(inComments).forEach(each -> manual.add(subject(each) + ": in a comment; delete it"));
     ofAnnotations.forEach(each -> manual.add(howToPut(each)));
     if (!ofAnnotations.isEmpty()) {
-      manual.add(
-          "allow these paths in the application's policy: policy and check do not read files of @PropertySource");
+      manual.add(ALLOW_PATHS);
     }
     manual.addAll(summedUp(elsewhere(true)));
     return manual;

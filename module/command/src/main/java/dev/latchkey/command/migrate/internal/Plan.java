@@ -147,7 +147,7 @@ public final class Plan {
     if (removesVaultStarter) {
       manual.addAll(VaultBeans.users(project.directory(), ofModules));
     }
-    manual.addAll(libraries.manual(annotated, markers));
+    manual.addAll(libraries.manual(path, annotated, markers));
     ApplicationModules below =
         ApplicationModules.below(project.build(), scan, application, libraries, markers);
     this.others =
@@ -545,8 +545,7 @@ public final class Plan {
 
   private Optional<String> obstacle(Setting setting, Activation activation) {
     if (early.contains(setting)) {
-      return Optional.of(
-          "read before secrets are looked up; use an environment variable or a file");
+      return Optional.of(EarlyProperties.ADVICE);
     }
     if (!SecretRules.withoutSecrets(setting.name()).equals(setting.name())) {
       return Optional.of("its name contains a secret too; rename it");
