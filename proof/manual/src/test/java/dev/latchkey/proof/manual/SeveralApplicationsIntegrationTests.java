@@ -221,7 +221,11 @@ class SeveralApplicationsIntegrationTests {
         build.latchkey("web", command("Annotate the column").replace("src/", "../domain/src/"), 1);
     assertThat(report).contains("Saved to", "Warning: ../backoffice maps customer.email");
     assertThat(report.strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(250);
-    build.latchkey("backoffice", joining.first("sh"), 1);
+    for (String line : report.lines().map(String::strip).toList()) {
+      if (line.startsWith("latchkey.keysets.")) {
+        build.append("backoffice", "application.properties", line + "\n");
+      }
+    }
     build.machine.variables.remove("SPRING_DATASOURCE_PASSWORD");
   }
 
