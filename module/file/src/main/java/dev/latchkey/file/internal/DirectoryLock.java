@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectoryLock implements AutoCloseable {
 
+  private static final String FOR_SEVERAL =
+      "To run several applications that share keys or an encrypted column, use your database with"
+          + " latchkey.store.type=jdbc and latchkey.kms.type=master-key, or set"
+          + " latchkey.store.type=vault. Only if they share no encrypted data, give each its own store"
+          + " with latchkey.store.file.directory.";
+
   static final String FILE = "lock";
 
   /**
@@ -68,7 +74,7 @@ final class DirectoryLock implements AutoCloseable {
         throw new LatchkeyException(
             "The embedded store at %s is in use by another application in this process"
                 .formatted(directory),
-            "Give each application its own store with latchkey.store.file.directory.");
+            FOR_SEVERAL);
       }
       try {
         Instant now = clock.instant();
@@ -180,9 +186,7 @@ final class DirectoryLock implements AutoCloseable {
     return new StoreInUseException(
         "The embedded store at %s is in use by %s"
             .formatted(directory, holder.isEmpty() ? "another process" : holder),
-        "Stop that process, or give this one its own store with latchkey.store.file.directory. If"
-            + " several processes share keys, set latchkey.store.type=vault, or use your database"
-            + " with latchkey.store.type=jdbc and latchkey.kms.type=master-key.");
+        "Stop that process. " + FOR_SEVERAL);
   }
 
   private static String readText(FileChannel channel) throws IOException {

@@ -45,7 +45,8 @@ class FileStoreLockIntegrationTests {
               LatchkeyException.class,
               ex ->
                   assertThat(ex.action())
-                      .contains("Stop that process", "latchkey.store.file.directory", "=vault"))
+                      .containsSubsequence(
+                          "Stop that process", "=jdbc", "=vault", "latchkey.store.file.directory"))
           .hasMessageStartingWith(
               "The embedded store at %s is in use by process %d since 20"
                   .formatted(fixture.directory(), other.pid()));
