@@ -263,6 +263,7 @@ class PauseIntegrationTests extends ClubProject {
             "has a default",
             "will stop working",
             "Scale to zero",
+            "run the migration",
             "action=backup",
             "Keep writes",
             "action=reencrypt",

@@ -31,7 +31,8 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
     lines.add("");
     lines.add(
         "Next, read the migration's comments, and test your queries: startup logs each failing @Query.");
-    lines.add("Scale to zero, turn off automatic rollbacks, dump the database, and deploy.");
+    lines.add(
+        "Scale to zero, turn off automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
     step(
         "Back up the keys:",
         Stream.of(plan.action("backup") + " --latchkey.output=DIRECTORY"),
