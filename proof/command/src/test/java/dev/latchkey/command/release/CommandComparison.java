@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CommandComparison {
 
-  private static final int PROJECTS = Integer.getInteger("projects", 60);
+  private static final int PROJECTS = Integer.getInteger("projects", 72);
 
   private final List<String> report = new ArrayList<>();
 

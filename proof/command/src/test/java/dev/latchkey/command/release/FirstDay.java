@@ -157,8 +157,8 @@ record FirstDay(Path home, BaoServer server, String kv, String transit) {
   private void readSealedFile(String profile, List<String> results) throws IOException {
     Path file = resources().resolve(profile + ".sealed");
     if (Files.exists(file)) {
-      MasterKeys keys =
-          MasterKeys.parse(Files.readString(home.resolve("shop-" + profile + ".key")), profile);
+      Path key = home.resolve(properties(profile).get("latchkey.owner") + ".key");
+      MasterKeys keys = MasterKeys.parse(Files.readString(key), profile);
       SealedFile.read(file)
           .openAll(keys)
           .forEach(

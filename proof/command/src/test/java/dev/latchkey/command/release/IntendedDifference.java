@@ -1,6 +1,5 @@
 package dev.latchkey.command.release;
 
-import dev.latchkey.command.release.SeededProject.Ignored;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -14,22 +13,20 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
   static final List<IntendedDifference> ALL =
       List.of(
           new IntendedDifference(
-              "A library's profile needs no store if it is in the group of prod, or not packaged",
-              it -> SeededModules.of(it) != SeededModules.NONE,
-              List.of("- init \\w+ prints: latchkey init --profiles db")),
-          new IntendedDifference(
-              "The policy has the path of a library's reference",
-              it -> SeededModules.of(it) == SeededModules.REFERENCE,
-              List.of("\\+ (policy|migrate) prod prints: path \"secret/(meta)?data/db\" .*")),
-          new IntendedDifference(
-              "An ignored, optional import stays unless its profile is selected",
-              it -> it.ignored() == Ignored.NAMED_LIKE_A_PROFILE,
+              "A library's name names no new owner, role or policy",
+              it -> SeededModules.of(it) == SeededModules.APPLICATION_NAME,
               List.of(
-                  // a profile that has no other secret needs no policy
-                  "- migrate prod prints: latchkey policy .*vault policy write shop(-\\w+)? -",
-                  "\\+ migrate prod prints: latchkey secret copy secret/shop --from .*",
-                  "- .*shop/local[#\" ].*",
-                  "\\+ property of \\w+: app.ignored.password=Zk48qLp2-ignored")));
+                  "- .*(core-(prod|staging|dev|worker)|policy write core -).*",
+                  "\\+ .*(shop-(prod|staging|dev|worker)|policy write shop -).*")),
+          new IntendedDifference(
+              "The policy has no path of a module that another Maven profile replaces",
+              it -> SeededModules.of(it) == SeededModules.DEFAULT_AND_OTHER_PROFILE,
+              List.of("- (policy|migrate) prod prints: path \"secret/(meta)?data/db\" .*")),
+          new IntendedDifference(
+              "A library's secret is stored by hand, and its file is not copied",
+              it -> SeededModules.of(it) == SeededModules.PLAINTEXT,
+              List.of(
+                  "\\+ migrate prod prints: latchkey secret put secret/shop/shared/db/db app.library.password --profiles prod")));
 
   boolean explains(SeededProject project, String difference) {
     return projects.test(project) && lines.stream().anyMatch(difference::matches);

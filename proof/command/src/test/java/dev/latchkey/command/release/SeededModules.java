@@ -12,11 +12,28 @@ enum SeededModules {
   PLAINTEXT,
   REFERENCE,
   REFERENCE_ONLY_TO_COMPILE,
-  REFERENCE_IN_TWO_LIBRARIES;
+  REFERENCE_IN_TWO_LIBRARIES,
+  APPLICATION_NAME,
+  LONE_DEFAULT_PROFILE,
+  DEFAULT_AND_OTHER_PROFILE,
+  COMPUTED_DIRECTORIES;
 
   /** Three seeds in a row have the three stores. */
   static SeededModules of(SeededProject project) {
-    return project.seed() < 48 ? NONE : values()[1 + project.seed() / 3 % 4];
+    return of(project.seed());
+  }
+
+  static SeededModules of(int seed) {
+    return seed < 48 ? NONE : values()[1 + seed / 3 % 8];
+  }
+
+  /** Returns the drawn tool, unless only another one can have this build. */
+  Tool tool(Tool drawn) {
+    return switch (this) {
+      case LONE_DEFAULT_PROFILE, DEFAULT_AND_OTHER_PROFILE -> Tool.MAVEN;
+      case COMPUTED_DIRECTORIES -> drawn == Tool.MAVEN ? Tool.KOTLIN : drawn;
+      default -> drawn;
+    };
   }
 
   /** Makes the written project a module, and returns the configuration files of the others. */
@@ -27,27 +44,28 @@ enum SeededModules {
     String script = project.buildFile();
     String own = Files.readString(shop.resolve(script));
     boolean isPackaged = this != REFERENCE_ONLY_TO_COMPILE;
+    String db = this == COMPUTED_DIRECTORIES ? "libraries/db" : "db";
     if (project.tool() == Tool.MAVEN) {
       write(
           shop,
           script,
-          "<project><modules><module>shop</module><module>backoffice</module><module>db</module><module>mail</module></modules></project>");
+          "<project><modules><module>shop</module><module>backoffice</module><module>db</module><module>mail</module><module>cloud</module></modules></project>");
       write(
           shop,
           "db/" + script,
           "<project><artifactId>db</artifactId><dependencies><dependency><artifactId>mail</artifactId></dependency></dependencies></project>");
       write(shop, "mail/" + script, "<project><artifactId>mail</artifactId></project>");
-      own =
-          own.replace(
-              "</project>",
-              "<dependencies><dependency><artifactId>db</artifactId><scope>%s</scope></dependency></dependencies></project>"
-                  .formatted(isPackaged ? "compile" : "provided"));
+      write(shop, "cloud/" + script, "<project><artifactId>cloud</artifactId></project>");
+      own = own.replace("</project>", mavenDependencies(isPackaged) + "</project>");
     } else {
       write(
           shop,
           script.replace("build", "settings"),
-          "include(\"shop\", \"backoffice\", \"db\", \"mail\")");
-      write(shop, "db/" + script, "dependencies { api(project(\":mail\")) }");
+          "include(\"shop\", \"backoffice\", \"db\", \"mail\")"
+              + (this == COMPUTED_DIRECTORIES
+                  ? "\nproject(\":db\").projectDir = file(\"libraries/$name\")"
+                  : ""));
+      write(shop, db + "/" + script, "dependencies { api(project(\":mail\")) }");
       own +=
           "\ndependencies { %s(project(\":db\")) }".formatted(isPackaged ? "api" : "compileOnly");
     }
@@ -56,7 +74,14 @@ enum SeededModules {
     write(shop, "backoffice/src/main/java/Backoffice.java", "@SpringBootApplication");
     String reference = "app.library.password=${vault@" + mount + "/%s#password:}";
     String file = "/src/main/resources/application-db.properties";
+    if (this == APPLICATION_NAME) {
+      write(
+          shop,
+          "db/src/main/resources/config/application.properties",
+          "spring.application.name=core");
+    }
     return List.of(
+        write(shop, "cloud" + file, reference.formatted("cloud")),
         write(shop, "backoffice" + file, reference.formatted("backoffice")),
         write(shop, "mail/src/main/resources/application.yaml", "spring.profiles.group.prod: db"),
         write(
@@ -65,8 +90,21 @@ enum SeededModules {
             reference.formatted("mail")),
         write(
             shop,
-            "db" + file,
+            db + file,
             this == PLAINTEXT ? "app.library.password=Zk48qLp2-db" : reference.formatted("db")));
+  }
+
+  private String mavenDependencies(boolean isPackaged) {
+    String uses =
+        "<dependencies><dependency><artifactId>%s</artifactId><scope>%s</scope></dependency></dependencies>";
+    String db = uses.formatted("db", isPackaged ? "compile" : "provided");
+    if (this != LONE_DEFAULT_PROFILE && this != DEFAULT_AND_OTHER_PROFILE) {
+      return db;
+    }
+    return uses.formatted("mail", "compile")
+        + "<profiles><profile><activation><activeByDefault>true</activeByDefault></activation>%s</profile><profile>%s</profile></profiles>"
+            .formatted(
+                db, uses.formatted(this == LONE_DEFAULT_PROFILE ? "driver" : "cloud", "compile"));
   }
 
   private static Path write(Path shop, String name, String text) throws IOException {

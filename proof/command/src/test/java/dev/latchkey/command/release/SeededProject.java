@@ -93,7 +93,7 @@ record SeededProject(
     int login = seed / 3 + seed / 24;
     return new SeededProject(
         seed,
-        Tool.values()[random.nextInt(3)],
+        SeededModules.of(seed).tool(Tool.values()[random.nextInt(3)]),
         Format.values()[random.nextInt(4)],
         store,
         LOGINS.get(store == Store.SEALED ? 0 : login % 4),
