@@ -23,6 +23,7 @@ import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.OverdueKeys;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.secret.LookupStatus;
@@ -404,16 +405,7 @@ public record RotationDescriptor(
           status.access().owns() ? Policy.of(status.policy()) : null,
           Next.of(status.next()),
           status.activeKeyTotal().isPresent() ? status.activeKeyTotal().getAsLong() : "unknown",
-          status.metadata().keys().stream()
-              .map(
-                  key ->
-                      Key.of(
-                          key,
-                          status.usage().getOrDefault(key.id(), KeyUsage.NONE),
-                          status.openDestructions().get(key.id()),
-                          status.references().get(key.id()),
-                          status.access().owns() ? status.policy().destructionWait() : null))
-              .toList(),
+          status.metadata().keys().stream().map(key -> Key.of(key, status)).toList(),
           Kms.of(status.wrapping()),
           status.closingCommands().isEmpty() ? null : status.closingCommands(),
           status.reencryption(),
@@ -520,6 +512,8 @@ public record RotationDescriptor(
    *     instance has none
    * @param destroyableFrom when the waiting time of a key that is scheduled for destruction is
    *     over; null for any other key
+   * @param keptBy the data that keeps a retired key past its {@code decrypt-for}, as of the last
+   *     check, and how to move that data; null for any other key
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Key(
@@ -533,7 +527,36 @@ public record RotationDescriptor(
       Operations operations,
       @Nullable Destruction destruction,
       KeysetStatus.@Nullable References references,
-      @Nullable Instant destroyableFrom) {
+      @Nullable Instant destroyableFrom,
+      @Nullable String keptBy) {
+
+    /** A key that no data keeps past its {@code decrypt-for}. */
+    public Key(
+        String id,
+        @Nullable String kid,
+        KeyState state,
+        boolean compromised,
+        String template,
+        String propagation,
+        Map<String, Instant> times,
+        Operations operations,
+        @Nullable Destruction destruction,
+        KeysetStatus.@Nullable References references,
+        @Nullable Instant destroyableFrom) {
+      this(
+          id,
+          kid,
+          state,
+          compromised,
+          template,
+          propagation,
+          times,
+          operations,
+          destruction,
+          references,
+          destroyableFrom,
+          null);
+    }
 
     /** A key that is not scheduled for destruction. */
     public Key(
@@ -576,12 +599,9 @@ public record RotationDescriptor(
           id, kid, state, compromised, template, propagation, times, operations, destruction, null);
     }
 
-    static Key of(
-        KeyMetadata key,
-        KeyUsage usage,
-        @Nullable OpenDestruction open,
-        KeysetStatus.@Nullable References references,
-        @Nullable Duration wait) {
+    static Key of(KeyMetadata key, KeysetStatus keyset) {
+      KeyUsage usage = keyset.usage().getOrDefault(key.id(), KeyUsage.NONE);
+      Duration wait = keyset.access().owns() ? keyset.policy().destructionWait() : null;
       Instant scheduled = key.state() == KeyState.DESTROY_SCHEDULED ? key.since() : null;
       Map<String, Instant> times = new LinkedHashMap<>();
       key.times().forEach((state, time) -> times.put(kebab(state), time));
@@ -597,9 +617,10 @@ public record RotationDescriptor(
           DurationText.of(key.propagation()),
           times,
           new Operations(usage.protectedCount(), usage.processedCount(), usage.lastProcessed()),
-          Destruction.of(key.destruction(), open),
-          references,
-          scheduled == null || wait == null ? null : scheduled.plus(wait));
+          Destruction.of(key.destruction(), keyset.openDestructions().get(key.id())),
+          keyset.references().get(key.id()),
+          scheduled == null || wait == null ? null : scheduled.plus(wait),
+          OverdueKeys.keptBy(key, keyset).orElse(null));
     }
 
     private static boolean signsTokens(KeysetTemplate template) {

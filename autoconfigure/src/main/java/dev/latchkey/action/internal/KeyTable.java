@@ -106,6 +106,9 @@ record KeyTable(Instant now) {
     if (keyset.policy() == null) {
       return isActive ? "rotated by " + keyset.owner() : "";
     }
+    if (key.keptBy() != null) {
+      return key.keptBy();
+    }
     Next next = keyset.next();
     Instant at = next.at();
     boolean isOwnStep =
@@ -114,7 +117,7 @@ record KeyTable(Instant now) {
             : key.id().equals(next.key());
     if (at != null && isOwnStep) {
       String overdue =
-          next.blockedBy() == null ? "by a running instance" : "once its step is allowed";
+          next.blockedBy() == null ? byInstance(key, keyset) : "once its step is allowed";
       return step(next.action()) + " " + (at.isAfter(now) ? TimeText.distance(at, now) : overdue);
     }
     Instant from = key.destroyableFrom();
@@ -122,6 +125,15 @@ record KeyTable(Instant now) {
       return "can be destroyed " + (from.isAfter(now) ? TimeText.distance(from, now) : "now");
     }
     return isActive && keyset.policy().period().equals("never") ? "replaced only on request" : "";
+  }
+
+  /** Most actions count no rows, so they cannot know whether a retired key ends. */
+  private static String byInstance(RotationDescriptor.Key key, Keyset keyset) {
+    boolean mayBeKept =
+        key.state() == KeyState.RETIRED
+            && !keyset.data().isEmpty()
+            && (key.references() == null || !key.references().complete());
+    return "by a running instance" + (mayBeKept ? ", unless rows keep it" : "");
   }
 
   private static String step(String action) {

@@ -388,6 +388,9 @@ public final class KeysetOwner implements Rotator {
     if (chores.run(() -> steps.prepare(inquiry)) && chores.run(() -> steps.takeDue(inquiry))) {
       chores.run(spares::followStep);
     }
+    if (!data.neededKeys().isEmpty()) {
+      chores.run(() -> events.checkedData(status()));
+    }
     if (trust.doubt() == null) {
       chores.run(() -> destroyer.resume(inquiry));
     }

@@ -32,6 +32,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,6 +54,8 @@ final class RotationEvents {
   private final LongAdder rotations = new LongAdder();
   private final LongAdder failedRotations = new LongAdder();
   private final LongAdder rewraps = new LongAdder();
+
+  private final Set<Long> overdueKeys = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable LatchkeyException problem;
   private @Nullable KeysetMetadata erasedIn;
@@ -141,6 +145,17 @@ final class RotationEvents {
           "Keyset {}: key {} is scheduled for destruction (schedule-destroy); cancel-destroy keeps it",
           keyset.name(),
           key.id());
+    }
+  }
+
+  /** Logs once for each key that data keeps it past its {@code decrypt-for}. */
+  void checkedData(KeysetStatus status) {
+    for (KeyMetadata key : status.metadata().keys()) {
+      Optional<String> data = OverdueKeys.keptBy(key, status);
+      if (data.isPresent() && overdueKeys.add(key.id())) {
+        logger.warn(
+            "Keyset {}: key {} still decrypts, because {}", keyset.name(), key.id(), data.get());
+      }
     }
   }
 
