@@ -6,6 +6,7 @@ import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,6 +85,11 @@ final class LateWriters {
                 ("another instance may use the old key until %s (rotation.emergency-propagation),"
                         + " and the run then checks all rows again")
                     .formatted(TimeText.of(until)));
+  }
+
+  /** Returns when the next pass can begin; empty if the run waits for no particular time. */
+  Optional<Instant> endOfWait(JobState job) {
+    return isBetweenPasses(job) ? keyset.olderOutputsUntil(twoRefreshes) : Optional.empty();
   }
 
   Optional<Problem> attention(JobState job) {

@@ -41,7 +41,11 @@ record RunReport(
         isDue(last, stored.age()),
         last.decrypts(),
         urgency.rateOf(last),
-        urgency.reasonToIgnoreRate(last).orElse(null));
+        urgency.reasonToIgnoreRate(last).orElse(null),
+        writers
+            .endOfWait(last)
+            .map(end -> Duration.between(passes.clock().instant(), end))
+            .orElse(null));
   }
 
   private boolean isDue(@Nullable JobState last, Duration age) {

@@ -15,6 +15,7 @@ import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -68,7 +70,7 @@ class RunStateTests {
           INTERRUPTED    | EXPIRED   | automatic |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
           INTERRUPTED    | NONE      |           |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
           INTERRUPTED    | ELSEWHERE | decrypt   |     | reencryption-incomplete | Decryption on other/1: FIGURES, 900 remaining; disk full
-          BETWEEN_PASSES | NONE      | early     | UPA | writes-paused           | Re-encryption waiting for an instance: FIGURES, 900 remaining; another instance may use the old key
+          BETWEEN_PASSES | NONE      | early     | UPA | writes-paused           | Re-encryption waiting about 1435 minutes for all instances to use the new key: FIGURES; another instance may use the old key
           BETWEEN_PASSES | NONE      |           | UPAW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
           OPEN           | HERE      |           | UPA |                         | Re-encryption on HERE
           OPEN           | HERE      | decrypt   | U   |                         | Decryption on HERE
@@ -141,6 +143,24 @@ class RunStateTests {
 
     assertThat(pause.worker()).isEqualTo("HERE".equals(worker) ? InstanceName.get() : worker);
     assertThat(pause.isSilent()).isEqualTo(isSilent);
+  }
+
+  @Test
+  void countsDownTheWaitBetweenPassesInWholeMinutes() throws Exception {
+    ReencryptionJob seen = look("BETWEEN_PASSES", "NONE", "early");
+    clock.advance(Duration.ofMinutes(1435 - 3));
+    List<String> lines = new ArrayList<>();
+
+    for (int second = 0; second < 180; second += 3) {
+      lines.add(RunText.line(Objects.requireNonNull(seen.status()), seen.state()));
+      clock.advance(Duration.ofSeconds(3));
+    }
+
+    assertThat(lines.stream().distinct().map(it -> it.substring(0, it.indexOf(" for all"))))
+        .containsExactly(
+            "Re-encryption waiting about 3 minutes",
+            "Re-encryption waiting about 2 minutes",
+            "Re-encryption waiting up to a minute");
   }
 
   /** Stores a run, and returns an instance that has read it, or that works on it. */

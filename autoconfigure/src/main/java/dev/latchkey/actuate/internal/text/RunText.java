@@ -10,6 +10,7 @@ import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Words the state of a run, for the terminal and the page. */
 public final class RunText {
@@ -82,7 +83,7 @@ public final class RunText {
     if (run.complete() || run.outdated()) {
       return figures + limit(state);
     }
-    Long remaining = rows.remaining();
+    Long remaining = state.awaitsNextPass() ? null : rows.remaining(); // all rows are read again
     return figures
         + (remaining == null ? "" : ", %s remaining".formatted(remaining))
         + (remaining == null || rows.perSecond() == 0 || !state.hasWorker()
@@ -103,6 +104,24 @@ public final class RunText {
     if (state.isPaused()) {
       return "paused";
     }
-    return state.hasWorker() ? "on " + run.instance() : "waiting for an instance";
+    return state.hasWorker()
+        ? "on " + run.instance()
+        : Objects.requireNonNullElse(waiting(state), "waiting for an instance");
+  }
+
+  /** Returns what a run between its passes waits for, and how long; null for any other run. */
+  public static @Nullable String waiting(RunState state) {
+    if (!state.awaitsNextPass()) {
+      return null;
+    }
+    Duration left = state.timeToNextPass();
+    return "waiting %sfor all instances to use the new key"
+        .formatted(left == null ? "" : inMinutes(left) + " ");
+  }
+
+  /** A terminal prints the line whenever it changes, so it has no seconds. */
+  private static String inMinutes(Duration time) {
+    long minutes = time.plusMinutes(1).minusNanos(1).toMinutes();
+    return minutes > 1 ? "about %s minutes".formatted(minutes) : "up to a minute";
   }
 }

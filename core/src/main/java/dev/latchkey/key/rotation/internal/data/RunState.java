@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param decrypted the names of the data that the run decrypts; empty for a re-encryption
  * @param rate the limit in rows per second; null if no limit applies
  * @param reasonToIgnoreRate why the unfinished run ignores the rate of earlier runs; or null
+ * @param timeToNextPass how long a run between its passes still waits; null if that is unknown
  */
 public record RunState(
     Phase phase,
@@ -20,7 +22,8 @@ public record RunState(
     boolean isDue,
     List<String> decrypted,
     @Nullable Long rate,
-    @Nullable String reasonToIgnoreRate) {
+    @Nullable String reasonToIgnoreRate,
+    @Nullable Duration timeToNextPass) {
 
   /** The state of a keyset that has had no run, and needs none. */
   public static final RunState NONE =
@@ -29,6 +32,17 @@ public record RunState(
   /** The advice for a run that {@link #awaitsInstance}. Its {@link #resumption} follows. */
   public static final Text NO_WORKER =
       Text.of("No instance is working on the run. Start an instance, or resume the run yourself.");
+
+  /** Creates the state of a run that waits for no particular time. */
+  public RunState(
+      Phase phase,
+      Claim claim,
+      boolean isDue,
+      List<String> decrypted,
+      @Nullable Long rate,
+      @Nullable String reasonToIgnoreRate) {
+    this(phase, claim, isDue, decrypted, rate, reasonToIgnoreRate, null);
+  }
 
   /** A run is in the first of these phases that applies. */
   public enum Phase {
@@ -89,6 +103,11 @@ public record RunState(
    */
   public boolean awaitsInstance() {
     return isAbandoned() || (phase == Phase.BETWEEN_PASSES && isDue && !hasWorker());
+  }
+
+  /** Returns whether the next pass cannot begin until all instances have followed the rotation. */
+  public boolean awaitsNextPass() {
+    return phase == Phase.BETWEEN_PASSES && !isDue && !hasWorker();
   }
 
   /** The request that resumes the run. */
