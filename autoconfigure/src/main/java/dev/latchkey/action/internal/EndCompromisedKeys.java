@@ -94,7 +94,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       throws InterruptedException {
     String name = keyset.name();
     if (keys.isEmpty()) {
-      sayNone(name, selection);
+      sayNone(keyset, selection);
     }
     for (KeyMetadata each : keys) {
       String key = Long.toString(each.id());
@@ -116,7 +116,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
             .map(KeyMetadata::id)
             .toList();
     if (keys.isEmpty()) {
-      sayNone(name, "that is scheduled");
+      sayNone(keyset, "that is scheduled");
       return;
     }
     List<Long> accepted = batch.destroy(keyset, keys);
@@ -150,11 +150,21 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     batch.say(new Batch.Result(keyset, key, message, shared, risk));
   }
 
-  private void sayNone(String keyset, String selection) {
-    String message = "Keyset %s has no compromised key %s.".formatted(keyset, selection);
-    batch.say(
-        new Batch.Result(
-            keyset, null, message, "These keysets have no compromised key " + selection, null));
+  /** An instance may have completed the destructions. Only the status has its receipts. */
+  private void sayNone(KeysetOwner keyset, String selection) {
+    String name = keyset.name();
+    List<KeyMetadata> keys =
+        keyset.status().metadata().keys().stream().filter(KeyMetadata::compromised).toList();
+    boolean areDestroyed = !keys.isEmpty() && keys.stream().allMatch(KeyMetadata::erased);
+    String message =
+        areDestroyed
+            ? "All compromised keys of keyset %s are destroyed, and have receipts.".formatted(name)
+            : "Keyset %s has no compromised key %s.".formatted(name, selection);
+    String shared =
+        areDestroyed
+            ? "All compromised keys of these keysets are destroyed, and have receipts"
+            : "These keysets have no compromised key " + selection;
+    batch.say(new Batch.Result(name, null, message, shared, null));
   }
 
   /** The compromised keys in a state, other than those with a receipt. */
