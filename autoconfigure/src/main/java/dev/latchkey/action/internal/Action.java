@@ -411,8 +411,9 @@ final class Action {
     Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
     StatusText layout = statusText();
     List<Problem> open = openProblems();
+    Long destroyed = performed.action().equals(KeyAction.DESTROY.text()) ? arguments.request().keyId() : null;
     Report report =
-        new Report(code, layout.of(name, now, open), now)
+        new Report(code, layout.of(name, now, destroyed, open), now)
             .listingNotes(layout.notes())
             .listingProblems(open);
     return performed.action().equals(KeyAction.COMPROMISE.text())

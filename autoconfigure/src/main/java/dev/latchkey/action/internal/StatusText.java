@@ -88,7 +88,7 @@ final class StatusText {
     }
     KeyTable table = new KeyTable(page.now());
     table(only == null ? table.summary(keysets) : table.lines(keysets));
-    keysets.forEach(only == null ? this::progress : this::details);
+    keysets.forEach(only == null ? this::progress : (name, it) -> details(name, it, key -> true));
     paragraph();
     named("Secret", status.secrets(), isShown, StartupSummary::describe);
     named("Certificate", status.certificates(), isShown, StartupSummary::describe);
@@ -105,8 +105,12 @@ final class StatusText {
     return text.toString();
   }
 
-  /** The result of an action on a keyset. The next steps depend on a count. */
-  String of(String name, Performed performed, List<Problem> problems) {
+  /**
+   * The result of an action on a keyset. The next steps depend on a count.
+   *
+   * @param destroyed the key that the action destroys, whose receipt is shown; or null
+   */
+  String of(String name, Performed performed, @Nullable Long destroyed, List<Problem> problems) {
     line(String.valueOf(performed.message()));
     if (performed.risk() != null) {
       line("Risk: " + performed.risk());
@@ -116,7 +120,7 @@ final class StatusText {
             .anyMatch(it -> it.state() == KeyState.ACTIVE && it.references() != null);
     entries(problems, isCounted ? Map.of(name, performed.keyset()) : Map.of());
     table(new KeyTable(page.now()).summary(Map.of(name, performed.keyset())));
-    details(name, performed.keyset());
+    details(name, performed.keyset(), key -> Long.valueOf(key.id()).equals(destroyed));
     return text.toString();
   }
 
@@ -151,9 +155,12 @@ final class StatusText {
     }
   }
 
-  private void details(String name, Keyset keyset) {
+  private void details(String name, Keyset keyset, Predicate<RotationDescriptor.Key> showsReceipt) {
     line("Keyset %s: %s, generation %s".formatted(name, keyset.template(), keyset.generation()));
-    keyset.keys().forEach(this::key);
+    keyset.keys().stream()
+        .filter(
+            showsReceipt.or(it -> it.destruction() == null || it.destruction().receipt() == null))
+        .forEach(this::key);
     if (keyset.next().blockedBy() != null) {
       line("  Its next step waits: " + keyset.next().blockedBy());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.action.internal.Shop.Result;
 import dev.latchkey.key.rotation.internal.RotationService;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,31 @@ final class DestroyedKeysTextTests {
 
     assertThat(afterAnotherLeak.code()).isEqualTo(4);
     assertThat(afterAnotherLeak.out()).contains("not scheduled").doesNotContain("are destroyed");
+  }
+
+  @Test
+  void printsReceiptsOnlyAfterDestroyAndInTheStatusOfOneKeyset() {
+    for (int destruction = 0; destruction < 2; destruction++) {
+      long key = shop.deploy();
+      act("action=rotate", "keyset=orders");
+      act("action=schedule-destroy", "keyset=orders", "key=" + key);
+      assertThat(act("action=destroy", "keyset=orders", "key=" + key))
+          .containsOnlyOnce("Verified at")
+          .contains("Key %s: destruction requested by".formatted(key), "Copies may remain");
+    }
+
+    assertThat(List.of(act("action=rotate", "keyset=orders"), act("action=status")))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("destroyed")
+                    .doesNotContain("Verified at", "Copies may remain", "destruction requested"));
+    assertThat(act("action=status", "keyset=orders").lines())
+        .filteredOn(it -> it.contains("Verified at"))
+        .hasSize(2);
+    assertThat(
+            shop.act("action=rotate", "keyset=orders", "format=json").json().findValues("receipt"))
+        .hasSize(2);
   }
 
   private String act(String... options) {
