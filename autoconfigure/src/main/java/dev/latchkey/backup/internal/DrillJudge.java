@@ -30,6 +30,11 @@ final class DrillJudge {
   private static final Set<String> OF_ROWS =
       Set.of("rows-undecryptable", "rows-unknown", "key-unusable");
 
+  /**
+   * Every correct drill after a compromise has this problem, since the keys end only afterwards.
+   */
+  private static final String KEPT = "compromised-key-kept";
+
   private static final int NAMED_TENANTS = 10;
 
   private final Recovery recovery;
@@ -41,7 +46,6 @@ final class DrillJudge {
   private final List<String> notChecked = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
   private final List<String> notes = new ArrayList<>();
-  private final Set<String> withCompromisedKeys = new LinkedHashSet<>();
 
   DrillJudge(
       Recovery recovery,
@@ -68,11 +72,6 @@ final class DrillJudge {
     }
     List<Problem> ofStatus = context.getBean(ProblemList.class).peek();
     ofStatus.forEach(this::judgeProblem);
-    if (!withCompromisedKeys.isEmpty()) {
-      notes.add(
-          "Compromised keys of %s can still be used to read or forge data."
-              .formatted(String.join(", ", withCompromisedKeys)));
-    }
     for (String name : recovery.summary().keysets().keySet()) {
       if (ofStatus.stream()
           .noneMatch(it -> name.equals(it.name()) && UNCOUNTED.contains(it.kind().name()))) {
@@ -164,9 +163,8 @@ final class DrillJudge {
       problems.add(
           "The count is incomplete. %s. Check the profiles, and the copy of the database."
               .formatted(problem.message()));
-    } else if (problem.kind().name().equals("compromised-key-kept")) {
-      withCompromisedKeys.add(name);
     } else if (!OF_ROWS.contains(problem.kind().name())
+        && !problem.kind().name().equals(KEPT)
         && !standIns.contains(name)
         && !isInKms(name)
         && !(problem.kind().name().equals("index-outdated") && hasNoOlderRows(name))) {

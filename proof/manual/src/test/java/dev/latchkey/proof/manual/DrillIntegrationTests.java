@@ -184,10 +184,23 @@ class DrillIntegrationTests {
 
     shop.act("reencrypt", "--latchkey.keyset=customers-index").exitingWith(0);
 
-    String verdict = drill(file).exitingWith(0);
-    assertThat(verdict).doesNotContain("Note: Keyset");
-    assertThat(verdict.contains("Note: Compromised keys of customers-index can"))
-        .isEqualTo(isUnique);
+    assertThat(drill(file).exitingWith(0)).doesNotContain("Note: Keyset", "can still be used");
+  }
+
+  @Test
+  void notesCompromisedKeysOnlyWhileDataUsesThem() throws IOException {
+    Written file;
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      force(KeyAction.COMPROMISE, "customers", instance);
+      file = shop.backUp(instance);
+    }
+    assertThat(drill(file).exitingWith(0))
+        .containsPattern("Note: .*data may still use the compromised");
+
+    shop.act("reencrypt", "--latchkey.keyset=customers").exitingWith(0);
+
+    assertThat(drill(file).exitingWith(0)).doesNotContainIgnoringCase("compromised");
   }
 
   private List<Object> state() throws IOException {
