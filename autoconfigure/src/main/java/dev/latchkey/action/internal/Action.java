@@ -124,7 +124,7 @@ final class Action {
       Report failure = Report.of(ex, this::advice);
       return arguments.isDrill() ? DrillLaunch.withoutAdvice(failure) : failure;
     } catch (InterruptedException ex) {
-      return Report.interrupted();
+      return Report.interrupted(arguments);
     }
   }
 
@@ -411,7 +411,8 @@ final class Action {
     Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
     StatusText layout = statusText();
     List<Problem> open = openProblems();
-    Long destroyed = performed.action().equals(KeyAction.DESTROY.text()) ? arguments.request().keyId() : null;
+    Long destroyed =
+        performed.action().equals(KeyAction.DESTROY.text()) ? arguments.request().keyId() : null;
     Report report =
         new Report(code, layout.of(name, now, destroyed, open), now)
             .listingNotes(layout.notes())

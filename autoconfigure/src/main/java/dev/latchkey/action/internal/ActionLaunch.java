@@ -83,7 +83,7 @@ final class ActionLaunch {
               LostKeys.WARNING
                   + " The command in the log is `touch .../latchkey-restore-...`. Run it on the machine of an instance that holds the newest keys."));
     }
-    process.begin(arguments.purpose());
+    process.begin(arguments);
     return new ActionLaunch(application, arguments, process);
   }
 
@@ -239,7 +239,7 @@ final class ActionLaunch {
       if (hasLatchkey(context)) {
         throw process.exit(
             process.hasEnded()
-                ? Report.interrupted()
+                ? Report.interrupted(arguments)
                 : new Action(arguments, context, process).perform());
       }
       running = true;

@@ -50,11 +50,11 @@ final class ActionProcess {
     return Optional.ofNullable(System.getProperty(MARK)).map(Purpose::valueOf);
   }
 
-  void begin(Purpose purpose) {
-    System.setProperty(MARK, purpose.name());
+  void begin(Arguments arguments) {
+    System.setProperty(MARK, arguments.purpose().name());
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setOut(System.err);
-    jvm.onShutdown().accept(() -> end(Report.interrupted()));
+    jvm.onShutdown().accept(() -> end(Report.interrupted(arguments)));
   }
 
   /** Adds a task that runs before those that were added earlier. */

@@ -6,6 +6,7 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Instant;
 import java.util.List;
@@ -71,11 +72,14 @@ record Report(ExitCode code, String text, Object body, Map<String, List<String>>
         Option.usage());
   }
 
-  static Report interrupted() {
+  /** Only a run is safe to repeat: a second {@code compromise} logs the users out again. */
+  static Report interrupted(Arguments arguments) {
     return error(
         ExitCode.FAILED,
         "The action was interrupted",
-        "A running instance resumes a re-encryption, and so does the same command. Before you repeat any other action, check with --latchkey.action=status whether it was performed.");
+        arguments.isBatch() && arguments.action().equals(KeyAction.REENCRYPT.text())
+            ? "Run the same command again. It re-encrypts one keyset after the other, and no instance takes over the keysets that it has not begun."
+            : "A running instance resumes a re-encryption, and so does the same command. Before you repeat any other action, check with --latchkey.action=status whether it was performed.");
   }
 
   /** This report below a first line. For a program, that line precedes the fix. */
