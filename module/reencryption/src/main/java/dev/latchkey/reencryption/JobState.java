@@ -67,7 +67,11 @@ record JobState(
   /** A heartbeat further in the future was written before the store's clock was set back. */
   static final Duration MAX_AHEAD = Duration.ofMinutes(10);
 
-  /** Holds the claim of a paused run. The name of an instance has a slash or a space. */
+  /**
+   * Holds the claim of a paused run. The name of an instance has a slash or a space. A pause is
+   * stored as a claim that does not expire: its heartbeat is a century, and its problem is "paused
+   * by NAME at TIME".
+   */
   private static final String PAUSED = "paused";
 
   private static final Duration CENTURY = Duration.ofDays(36_500);
