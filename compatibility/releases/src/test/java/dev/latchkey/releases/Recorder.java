@@ -12,10 +12,12 @@ import dev.latchkey.releases.keysets.ShiftedVault;
 import dev.latchkey.releases.members.DatabaseNameRecording;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.MemberRecording;
+import dev.latchkey.releases.payees.DecryptRecording;
 import dev.latchkey.releases.payees.PauseRecording;
 import dev.latchkey.releases.payees.PayeeRecording;
 import dev.latchkey.releases.stores.AwsStore;
 import dev.latchkey.releases.stores.Store;
+import dev.latchkey.releases.stores.VaultStore;
 import dev.latchkey.releases.tenants.TenantRecording;
 import dev.latchkey.releases.tenants.UnfinishedTableRecording;
 import dev.latchkey.releases.tokens.CompromiseRecording;
@@ -47,7 +49,8 @@ class Recorder {
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
           + "unfinished-tables,development-ca,members,next-columns,"
           + "tokens-embedded,tokens-vault,tokens-aws,fills,database-names,no-next-key,"
-          + "jdbc-master-key,table-keys,pins,contacts,payees,paused";
+          + "jdbc-master-key,table-keys,pins,contacts,payees,paused,"
+          + "shared-fence,null-first,decrypted-null";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -95,6 +98,14 @@ class Recorder {
         case "contacts" -> run(ContactRecording.class, "all", recording, store, Map.of());
         case "payees" -> run(PayeeRecording.class, "all", recording, store, Map.of());
         case "paused" -> run(PauseRecording.class, "all", recording, store, Map.of());
+        case "null-first" -> run(ContactRecording.class, "null-first", recording, store, Map.of());
+        case "decrypted-null" -> run(DecryptRecording.class, "all", recording, store, Map.of());
+        case "shared-fence" -> {
+          run(KeysetRecording.class, "begin", recording, store, clockSetBack());
+          ((VaultStore) store).denyTrimming();
+          run(KeysetRecording.class, "fence", recording, store, Map.of());
+          run(KeysetRecording.class, "describe", recording, store, Map.of());
+        }
         case "fills" -> run(FillRecording.class, "all", recording, store, Map.of());
         case "database-names" ->
             run(DatabaseNameRecording.class, "all", recording, store, Map.of());

@@ -11,6 +11,7 @@ import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,13 +41,7 @@ class StoredContactsIntegrationTests {
 
       try (ConfigurableApplicationContext application =
           ContactApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
-        await()
-            .atMost(Duration.ofMinutes(2))
-            .until(
-                () ->
-                    MemberApplication.job(application, "contacts")
-                        .path("complete")
-                        .asBoolean(false));
+        awaitRun(application);
 
         assertThat(keysInUse(database)).isOne();
         assertThat(emailsAndPhones(application.getBean(EntityManagerFactory.class)))
@@ -68,6 +63,43 @@ class StoredContactsIntegrationTests {
     }
   }
 
+  static List<Recording> withNullFirst() throws IOException {
+    return Recording.of("null-first");
+  }
+
+  @ParameterizedTest
+  @MethodSource("withNullFirst")
+  void resumesThePassWhoseFirstColumnIsNull(Recording recording, @TempDir Path work)
+      throws Exception {
+    try (Store store = recording.load(work)) {
+      JdbcTemplate database =
+          new JdbcTemplate(
+              new DriverManagerDataSource(store.properties().get("spring.datasource.url")));
+      assertThat(database.queryForObject("select count(email) from contact", Long.class)).isZero();
+      assertThat(ContactApplication.jobHasWrittenAhead(database)).isTrue();
+      assertThat(keysInUse(database)).isEqualTo(2);
+
+      try (ConfigurableApplicationContext application =
+          ContactApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+        awaitRun(application);
+
+        assertThat(keysInUse(database)).isOne();
+        assertThat(emailsAndPhones(application.getBean(EntityManagerFactory.class)))
+            .isEqualTo(
+                IntStream.rangeClosed(1, ContactApplication.CONTACTS)
+                    .mapToObj(id -> Arrays.<Object>asList(null, "555-" + id))
+                    .toList());
+      }
+    }
+  }
+
+  private static void awaitRun(ConfigurableApplicationContext application) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () -> MemberApplication.job(application, "contacts").path("complete").asBoolean(false));
+  }
+
   /** After {@code lk:}, a ciphertext begins with a version byte and the ID of its key. */
   private static Integer keysInUse(JdbcTemplate database) {
     return database.queryForObject(
@@ -81,7 +113,7 @@ class StoredContactsIntegrationTests {
             entities
                 .createQuery("select email, phone from Contact order by id", Object[].class)
                 .getResultStream()
-                .map(row -> List.of(row))
+                .map(row -> Arrays.asList(row))
                 .toList());
   }
 }

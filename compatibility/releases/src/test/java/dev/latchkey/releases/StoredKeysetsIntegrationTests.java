@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.releases.keysets.KeysetApplication;
 import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.Primitives;
@@ -76,6 +79,34 @@ class StoredKeysetsIntegrationTests {
       assertOutputs(application, recording);
       assertThat(KeysetApplication.monitoring(application))
           .containsAll(recording.lines("monitoring.txt"));
+    }
+  }
+
+  static List<Recording> sharedFences() throws IOException {
+    return Recording.of("shared-fence");
+  }
+
+  @ParameterizedTest
+  @MethodSource("sharedFences")
+  void completesTheDestructionOfKeysThatShareAFence(Recording recording, @TempDir Path work)
+      throws Exception {
+    JsonNode recorded = JsonMapper.shared().readTree(recording.file("endpoint.json"));
+    assertThat(recorded.findValues("receipt")).isEmpty();
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application = KeysetApplication.start(store.arguments())) {
+      KeysetOwner orders = application.getBean(RotationService.class).owned("orders").orElseThrow();
+      List<KeyMetadata> destroyed = orders.status().metadata().keys().subList(0, 2);
+      assertThat(destroyed.stream().map(key -> key.destruction().fence()).distinct())
+          .singleElement()
+          .isNotNull();
+
+      await()
+          .until(
+              () ->
+                  destroyed.stream()
+                      .allMatch(key -> orders.status().metadata().isErased(key.id())));
+
+      assertOutputs(application, recording);
     }
   }
 

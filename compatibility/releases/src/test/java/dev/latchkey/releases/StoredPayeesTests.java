@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Opens a column with a converter's text beside ciphertexts, and its refused or paused run. */
+/** Opens a column with a converter's text beside ciphertexts, and what runs have left of it. */
 class StoredPayeesTests {
 
   private final List<String> ibans =
@@ -94,6 +95,31 @@ class StoredPayeesTests {
       assertThat(application.getBean(RotationOperations.class).notes("payees").run().rate())
           .isEqualTo(PauseRecording.RATE);
       assertThat(oldRows(database)).isZero();
+      assertThat(read(application)).isEqualTo(values);
+    }
+  }
+
+  static List<Recording> decryptions() throws IOException {
+    return Recording.of("decrypted-null");
+  }
+
+  @ParameterizedTest
+  @MethodSource("decryptions")
+  void readsAndMovesTheEncryptedNullThatADecryptionRestored(Recording recording, @TempDir Path work)
+      throws Exception {
+    List<String> values = new ArrayList<>(ibans);
+    values.add(null);
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            PayeeApplication.start(Map.of("encrypts-null", true), store.arguments())) {
+      JdbcTemplate database = application.getBean(JdbcTemplate.class);
+      assertThat(oldRows(database)).isEqualTo(values.size());
+      assertThat(database.queryForList("select iban from payee", String.class)).doesNotContain("");
+      assertThat(read(application)).isEqualTo(values);
+
+      application.getBean(RotationEndpoint.class).perform("payees", "reencrypt", null, null);
+
+      await().until(() -> oldRows(database) == 0);
       assertThat(read(application)).isEqualTo(values);
     }
   }

@@ -18,18 +18,21 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Writes a run with a row whose key is missing, and a run that stopped while it wrote two columns
- * together.
+ * together. With the step {@code null-first}, the first of those columns is null in every row.
  */
 public final class ContactRecording {
 
   private ContactRecording() {}
 
-  /** Takes a step and a directory, which it ignores, and the store's properties. */
+  /** Takes a step, a directory that it ignores, and the store's properties. */
   public static void main(String[] arguments) throws SQLException {
     try (Connection other = DriverManager.getConnection(failWithoutKey(arguments));
         Statement lock = other.createStatement();
         ConfigurableApplicationContext application =
             ContactApplication.start(Map.of(), arguments)) {
+      if (arguments[0].equals("null-first")) {
+        lock.execute("update contact set email = null");
+      }
       other.setAutoCommit(false);
       lock.execute(
           "select 1 from contact where id = %d for update".formatted(ContactApplication.CONTACTS));

@@ -1,7 +1,12 @@
 package dev.latchkey.releases.keysets;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.crypto.tink.Aead;
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +49,7 @@ public final class KeysetRecording {
       switch (step) {
         case "begin" -> recording.begin();
         case "end" -> recording.end();
+        case "fence" -> recording.fence();
         case "restore" -> recording.restore(arguments);
         default -> recording.describe();
       }
@@ -70,6 +76,14 @@ public final class KeysetRecording {
   private void end() throws GeneralSecurityException {
     perform("orders", "destroy", 0);
     useActiveKey();
+  }
+
+  /** Removes both scheduled keys in one write, so that they share a fence. */
+  private void fence() {
+    KeysetOwner orders = application.getBean(RotationService.class).owned("orders").orElseThrow();
+    List<Long> scheduled =
+        orders.status().metadata().keys().stream().limit(2).map(KeyMetadata::id).toList();
+    assertThat(orders.destroy(scheduled, "alice")).isEmpty();
   }
 
   private void useActiveKey() throws GeneralSecurityException {

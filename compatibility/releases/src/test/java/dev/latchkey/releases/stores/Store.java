@@ -20,6 +20,7 @@ public interface Store extends AutoCloseable {
       case "vault" -> new VaultStore(release);
       case "tokens-vault" -> new VaultStore("tokens-" + release);
       case "database-names" -> new VaultStore("names-" + release);
+      case "shared-fence" -> new VaultStore("fence-" + release);
       case "jdbc",
           "jdbc-restored",
           "fields",
@@ -29,13 +30,14 @@ public interface Store extends AutoCloseable {
           "fills",
           "payees",
           "paused",
+          "decrypted-null",
           "table-keys",
           "next-columns" ->
           new DatabaseStore(work);
       case "jdbc-aws", "tokens-aws", "no-next-key" -> new AwsStore(new DatabaseStore(work));
       case "jdbc-pkcs11" -> new HsmStore(new DatabaseStore(work));
       case "jdbc-master-key" -> new MasterKeyStore(new DatabaseStore(work));
-      case "contacts" -> new ContactStore(work);
+      case "contacts", "null-first" -> new ContactStore(work);
       case "jdbc-tink" -> new TinkStore(new DatabaseStore(work));
       default -> throw new IllegalArgumentException("There is no kind of store named " + kind);
     };

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A KV mount with every version of its documents, and a Transit mount with its keys. */
-final class VaultStore implements Store {
+public final class VaultStore implements Store {
 
   private static final String FILE = "vault.json";
 
@@ -19,6 +19,7 @@ final class VaultStore implements Store {
   private final BaoServer server = BaoServer.shared();
   private final String kv;
   private final String transit;
+  private String token = server.rootToken();
 
   /** The mounts have fixed names, since a document opens only at the path it was written to. */
   VaultStore(String release) {
@@ -26,6 +27,18 @@ final class VaultStore implements Store {
     transit = "transit-" + release;
     server.mountKv(kv, 2);
     server.post("sys/mounts/" + transit, Map.of("type", "transit"));
+  }
+
+  /** From now on, a destruction stops before its last step, and waits for an operator. */
+  public void denyTrimming() {
+    token =
+        server.token(
+            server.policy(
+                """
+                path "*" { capabilities = ["create", "read", "update", "delete", "list"] }
+                path "%s/keys/+/trim" { capabilities = ["deny"] }
+                """
+                    .formatted(transit)));
   }
 
   @Override
@@ -36,7 +49,7 @@ final class VaultStore implements Store {
         "latchkey.vault.uri",
         server.uri().toString(),
         "latchkey.vault.token",
-        server.rootToken(),
+        token,
         "latchkey.store.vault.mount",
         kv,
         "latchkey.store.vault.transit-mount",
