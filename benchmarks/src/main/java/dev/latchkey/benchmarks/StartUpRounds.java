@@ -108,19 +108,20 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
         "| Application | Startup, ms | Added, ms | Ratio | Mean ratio, 95% interval"
             + " | Mean ratio to \""
             + peer
-            + "\" | Requests"
+            + "\" | Median ratio to it, and range | Requests"
             + " | Added heap, KiB | Added other memory, KiB | Added threads |\n"
-            + "|---|---|---|---|---|---|---|---|---|---|");
+            + "|---|---|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
         (application, each) ->
             System.out.printf(
-                "| %s | %d | %d | %.2f | %s | %s | %d | %d | %d | %d |%n",
+                "| %s | %d | %d | %.2f | %s | %s | %s | %d | %d | %d | %d |%n",
                 application.name(),
                 median(each, Start::time),
                 medianAdded(each, empty),
                 (double) median(each, Start::time) / median(empty, Start::time),
                 meanRatio(times(each), times(empty)),
                 meanRatio(times(each), times(ofPeer)),
+                medianRatio(times(each), times(ofPeer)),
                 median(each, Start::requests),
                 median(each, Start::heap) - median(empty, Start::heap),
                 median(each, Start::otherMemory) - median(empty, Start::otherMemory),
@@ -145,6 +146,17 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
 
   private static long[] times(List<Start> starts) {
     return starts.stream().mapToLong(Start::time).toArray();
+  }
+
+  /** Returns the median of the ratios within a round, with the lowest and the highest. */
+  private static String medianRatio(long[] times, long[] baseline) {
+    double[] ratios =
+        IntStream.range(0, times.length)
+            .mapToDouble(round -> (double) times[round] / baseline[round])
+            .sorted()
+            .toArray();
+    return "%.2f, %.2f to %.2f"
+        .formatted(ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
   }
 
   /** The geometric mean of the ratios within a round, and how far chance may have moved it. */
