@@ -19,12 +19,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Follows both ways to replace the secret ID of an AppRole whose tokens lease database users. */
 class ReplacedLoginIntegrationTests {
 
   private static final String ROLE = "shop-prod";
+  private static final String AS_PRINTED = "role=shop-prod mount=auth/approle label=incident-1";
   private static final String KEYSET = "secret/data/latchkey/shop-prod/orders";
 
   private final BaoServer vault = BaoServer.start();
@@ -60,25 +63,31 @@ class ReplacedLoginIntegrationTests {
     vault.close();
   }
 
-  @Test
-  void revokesOnlyTheOldTokensOfThisMountAndRole() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {AS_PRINTED, "role=Shop-Prod mount=auth/approle/ label='INC-2041, \"Night\"'"})
+  void revokesOnlyTheOldTokensOfThisMountAndRole(String variables) throws Exception {
     Software jq = Software.onPathOrFromApt("jq", "jq");
     shell.variables.merge("PATH", ":" + jq.program("jq").getParent(), String::concat);
     shell.variables.put("LD_LIBRARY_PATH", jq.libraries());
     List<String> blocks = blocks("operate/compromise.md", "1. Replace the application's login");
+    assertThat(blocks.get(0)).startsWith(AS_PRINTED);
     List<String> oldIds = List.of(issue("approle", ROLE, ""), issue("approle", ROLE, "label=1"));
     List<Session> old = oldIds.stream().map(it -> logIn("approle", ROLE, it)).toList();
     Session ofOtherRole = logIn("approle", "shop", issue("approle", "shop", ""));
     Session ofOtherMount = logIn("approle-eu", ROLE, issue("approle-eu", ROLE, ""));
 
-    String newId =
-        shell.type(blocks.get(0) + "set | grep -E '^(role|mount|label)=' > session", 0).strip();
+    String newId = shell.type(blocks.get(0).replace(AS_PRINTED, variables), 0).strip();
     Session restarted = logIn("approle", ROLE, newId);
     shell.type("(%s) || true".formatted(blocks.get(1)), 0);
-    assertThat(old).as("after the block has run in another shell").allSatisfy(this::assertWorks);
-    shell.type(". ./session\n" + blocks.get(1), 0);
+    for (String mistake : List.of("label=other", "role=shop", "role=shpo", "mount=auth/none")) {
+      assertThat(shell.type(String.join("\n", variables, mistake, blocks.get(1)), 1))
+          .contains("Nothing was changed");
+    }
+    assertThat(old).as("after the block has run with wrong names").allSatisfy(this::assertWorks);
+    assertThat(shell.type(variables + "\n" + blocks.get(1), 0)).contains("Revoked token");
 
-    assertThat(shell.type(". ./session\n" + blocks.get(1), 0)).isEmpty();
+    assertThat(shell.type(variables + "\n" + blocks.get(1), 0)).isEmpty();
     assertThat(List.of(restarted, ofOtherRole, ofOtherMount, logIn("approle", ROLE, newId)))
         .allSatisfy(this::assertWorks);
     assertThat(old).map(this::readKeyset).containsOnly(403);
