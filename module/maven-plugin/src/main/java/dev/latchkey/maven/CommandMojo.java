@@ -5,6 +5,7 @@ import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.internal.StandardStreams;
 import java.io.File;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
@@ -35,6 +37,9 @@ abstract class CommandMojo extends AbstractMojo {
   @Parameter(defaultValue = "${reactorProjects}", readonly = true)
   private List<MavenProject> reactor = List.of();
 
+  @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+  private @Nullable MojoExecution execution;
+
   CommandMojo(String name) {
     this.name = name;
   }
@@ -42,6 +47,16 @@ abstract class CommandMojo extends AbstractMojo {
   /** What the configuration of the goal adds to the arguments. */
   List<String> options() {
     return List.of();
+  }
+
+  /** Returns what the goal adds to the arguments for the application in a directory. */
+  List<String> options(Path project) throws MojoFailureException {
+    return options();
+  }
+
+  /** Returns whether one call covers all applications of a build, instead of needing a choice. */
+  boolean coversEachApplication() {
+    return false;
   }
 
   /** The option with the class path of modules, whose metadata describes properties. */
@@ -63,36 +78,80 @@ abstract class CommandMojo extends AbstractMojo {
             .map(each -> each.group(each.group(3) != null ? 3 : each.group(1) != null ? 1 : 2))
             .toList();
     Path project = Path.of(String.valueOf(directory));
-    // audit runs once, for all modules
-    if (!name.equals("audit") && reactor.size() > 1 && !isApplication(project, given)) {
+    Optional<String> named = value("--project", given);
+    if (reactor.size() > 1 && isCalledOnce()) {
+      if (named.isEmpty() && !given.contains("--help") && !given.contains("-h")) {
+        runForApplications(new Reactor(reactor, layout(given), project), given);
+        return;
+      }
+    } else if (!name.equals("audit") && reactor.size() > 1 && !isApplication(project, given)) {
+      // audit runs once, for all modules
       getLog().info("Skipped: the module has no configuration of an application");
       return;
     }
+    requireSuccess(run(named.map(Path::of).orElse(project), given));
+  }
+
+  /** On the command line, Maven calls a goal that needs no project for the first module only. */
+  private boolean isCalledOnce() {
+    return execution != null
+        && execution.getSource() == MojoExecution.Source.CLI
+        && !execution.getMojoDescriptor().isProjectRequired();
+  }
+
+  private void runForApplications(Reactor modules, List<String> given) throws MojoFailureException {
+    List<Path> applications =
+        coversEachApplication() ? modules.applications() : List.of(modules.onlyApplication());
+    if (applications.size() == 1) {
+      requireSuccess(run(applications.get(0), given));
+      return;
+    }
+    List<Path> failed = new ArrayList<>();
+    for (Path each : applications) {
+      PrintWriter out = StandardStreams.outWriter(); // mvn -q hides Maven's log
+      out.printf("%nModule %s%n", modules.names(List.of(each))).flush();
+      if (run(each, given) != 0) {
+        failed.add(each);
+      }
+    }
+    if (!failed.isEmpty()) {
+      throw new MojoFailureException(
+          "latchkey %s failed for %s".formatted(name, modules.names(failed)));
+    }
+  }
+
+  private int run(Path project, List<String> given) throws MojoFailureException {
     List<String> arguments = new ArrayList<>(List.of(name));
-    arguments.addAll(options());
+    arguments.addAll(options(project));
     arguments.addAll(given);
     if (value("--project", given).isEmpty()) {
       arguments.addAll(List.of("--project", project.toString()));
     }
     Invocation invocation = new Invocation(MavenLauncher.ofProcess(), System.getenv());
-    int code =
-        new CommandThreads()
-            .run(
-                () ->
-                    invocation.run(
-                        LatchkeyCommand.class,
-                        StandardStreams.outWriter(),
-                        StandardStreams.errWriter(),
-                        arguments.toArray(String[]::new)));
+    return new CommandThreads()
+        .run(
+            () ->
+                invocation.run(
+                    LatchkeyCommand.class,
+                    StandardStreams.outWriter(),
+                    StandardStreams.errWriter(),
+                    arguments.toArray(String[]::new)));
+  }
+
+  private void requireSuccess(int code) throws MojoFailureException {
     if (code != 0) {
       throw new MojoFailureException("latchkey %s ended with exit code %s".formatted(name, code));
     }
   }
 
+  private static ProjectLayout layout(List<String> given) {
+    String names = value("--config-name", given).orElse("application");
+    return new ProjectLayout(List.of(names.split(",", -1)));
+  }
+
   /** If no module has a configuration, none is skipped, so that the command says what is wrong. */
   private boolean isApplication(Path project, List<String> given) {
-    String names = value("--config-name", given).orElse("application");
-    ProjectLayout layout = new ProjectLayout(List.of(names.split(",", -1)));
+    ProjectLayout layout = layout(given);
     List<Path> configured =
         reactor.stream()
             .map(each -> each.getBasedir().toPath())

@@ -1,0 +1,184 @@
+package dev.latchkey.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.internal.UserPaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Calls the goals in the root of a build, with the real Maven. */
+class SeveralModulesIntegrationTests {
+
+  @TempDir private Path root;
+  @TempDir private Path home;
+
+  private Maven maven;
+
+  @BeforeEach
+  void createBuild() throws IOException {
+    maven = Maven.withPlugin(home.resolve("repository"));
+    module("core", "");
+    write("core/src/main/resources/application.properties", "core.token=${dir@#only-in-core}");
+    application("web", "");
+    root("", "core", "web");
+  }
+
+  @Test
+  void checkFailsWhileASecretOfTheOnlyApplicationIsMissing() throws Exception {
+    assertThat(maven.run(root, "latchkey:check").ofSuccess()).contains("web-token", "No problems");
+
+    Files.delete(home.resolve("secrets/web-token"));
+
+    assertThat(maven.run(root, "latchkey:check", "-pl", "web", "-am").ofFailure())
+        .contains("web-token", "Problems: 1");
+  }
+
+  @Test
+  void checkCoversEachApplicationWithItsOwnLibrariesButNoLibrary() throws Exception {
+    maven.install("com.google.crypto.tink", "tink", "1.7.0", "");
+    maven.install(
+        "dev.latchkey", "latchkey-core", "1.0", dependencies("com.google.crypto.tink:tink:1.7.0"));
+    application("api", "dev.latchkey:latchkey-core:1.0");
+    write(
+        "api/config/application.properties",
+        "latchkey.keysets.orders.template=AES256_GCM\nlatchkey.store.type=memory");
+    root("", "core", "api", "web");
+
+    assertThat(maven.run(root, "latchkey:check").ofFailure())
+        .containsSubsequence("Module api", "1.7.0", "Problems: 1", "Module web", "No problems")
+        .contains("latchkey check failed for api ")
+        .doesNotContain("Module core", "only-in-core");
+  }
+
+  @Test
+  void policyRunsOnceForTheOnlyApplication() throws Exception {
+    write("web/config/application.properties", "db.password=${vault@secret/web-db#password}");
+
+    assertThat(maven.run(root, "latchkey:policy").ofSuccess())
+        .containsOnlyOnce("path \"secret/data/web-db\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"policy", "secret", "backup", "database", "encrypt-column"})
+  void goalNamesTheModulesWhenThereAreSeveralApplications(String goal) throws Exception {
+    application("api", "");
+    root("", "core", "web", "api");
+
+    assertThat(maven.run(root, "latchkey:" + goal).ofFailure())
+        .contains("these applications: api, web.", "\"-pl api\"", "\"--project api\"");
+  }
+
+  @Test
+  void adviceSelectsAnApplication() throws Exception {
+    application("api", "");
+    root("", "core", "web", "api");
+    write("api/config/application.properties", "db.password=${vault@secret/api-db#password}");
+
+    assertThat(maven.run(root, "latchkey:policy", "-pl", "api").ofSuccess())
+        .containsOnlyOnce("secret/data/api-db");
+    assertThat(maven.run(root, "latchkey:policy", "-Dargs=--project api").ofSuccess())
+        .containsOnlyOnce("secret/data/api-db");
+  }
+
+  @Test
+  void rootWithAConfigurationOfItsOwnNeedsNoChoice() throws Exception {
+    application("api", "");
+    root("", "core", "web", "api");
+    write("config/application.properties", "db.password=${vault@secret/shared-db#password}");
+
+    assertThat(maven.run(root, "latchkey:policy").ofSuccess())
+        .containsOnlyOnce("secret/data/shared-db");
+  }
+
+  @Test
+  void checkFailsWhenOnlyLibrariesAreSelected() throws Exception {
+    assertThat(maven.run(root, "latchkey:check", "-pl", "core", "-am").ofFailure())
+        .contains("None of the selected modules is an application", "applications: web.");
+  }
+
+  @Test
+  void goalOfAPhaseRunsInEachModuleWithAConfiguration() throws Exception {
+    write("core/config/application.properties", "a=${vault@secret/core-db#password}");
+    write("web/config/application.properties", "a=${vault@secret/web-db#password}");
+    root(
+        "<executions><execution><phase>validate</phase><goals><goal>policy</goal></goals></execution></executions>",
+        "core",
+        "web");
+
+    assertThat(maven.run(root, "validate").ofSuccess())
+        .containsOnlyOnce("secret/data/core-db")
+        .containsOnlyOnce("secret/data/web-db");
+  }
+
+  @Test
+  void goalRunsWithoutAPom() throws Exception {
+    Files.delete(root.resolve("web/pom.xml"));
+    String goal = "dev.latchkey:latchkey-maven-plugin:%s:check".formatted(Maven.version());
+
+    assertThat(maven.run(root.resolve("web"), goal).ofSuccess()).contains("web-token");
+  }
+
+  private void root(String executions, String... modules) throws IOException {
+    write(
+        "pom.xml",
+        Maven.pom(
+            "com.example",
+            "shop",
+            "1",
+            """
+            <packaging>pom</packaging>
+            <modules>%s</modules>
+            <build><plugins><plugin>
+              <groupId>dev.latchkey</groupId><artifactId>latchkey-maven-plugin</artifactId>
+              <version>%s</version>%s
+            </plugin></plugins></build>
+            """
+                .formatted(
+                    Stream.of(modules)
+                        .map("<module>%s</module>"::formatted)
+                        .collect(Collectors.joining()),
+                    Maven.version(),
+                    executions)));
+  }
+
+  private void application(String name, String library) throws IOException {
+    module(name, dependencies("com.example:core:1", library));
+    write(name + "/src/main/java/Main.java", "@SpringBootApplication class Main {}");
+    Path secrets = Files.createDirectories(home.resolve("secrets"));
+    Files.writeString(secrets.resolve(name + "-token"), "Zk48qLp2");
+    write(
+        name + "/src/main/resources/application.properties",
+        "spring.application.name=%1$s\ntoken=${dir@#%1$s-token}\nlatchkey.directory.root=%2$s"
+            .formatted(name, UserPaths.asProperty(secrets)));
+  }
+
+  private void module(String name, String content) throws IOException {
+    String parent =
+        "<parent><groupId>com.example</groupId><artifactId>shop</artifactId><version>1</version></parent>";
+    write(name + "/pom.xml", Maven.pom("com.example", name, "1", parent + content));
+  }
+
+  private static String dependencies(String... coordinates) {
+    return Stream.of(coordinates)
+        .filter(each -> !each.isEmpty())
+        .map(
+            each ->
+                "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+                    .formatted((Object[]) each.split(":", -1)))
+        .collect(Collectors.joining("", "<dependencies>", "</dependencies>"));
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path file = root.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+}
