@@ -3,6 +3,7 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
@@ -12,7 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of a keyset on the page, each with its mode, its plaintext rows and its next step.
+ * The unfinished columns of a keyset on the page, each with its mode, its plaintext rows and its
+ * next step.
  *
  * @param precedesRun whether a run has changed rows since a count of that time
  */
@@ -56,7 +58,7 @@ record ColumnRows(String keyset, PageText text, Predicate<Instant> precedesRun) 
     return Markup.of(
         "<div><div class=\"step\">%s: <b>%s</b>%s</div> <div class=\"step soft\">counted %s%s%s</div></div>",
         rows,
-        count.rows(),
+        Text.number(count.rows()),
         count.complete() ? "" : " or more",
         text.time(count.countedAt()),
         precedesRun.test(count.countedAt()) ? ", before the run" : "",

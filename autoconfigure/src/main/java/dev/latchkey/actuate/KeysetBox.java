@@ -7,6 +7,7 @@ import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
@@ -14,6 +15,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,50 +27,59 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A keyset on the page: its data, the time line of each key, and the actions that make sense. */
+/** The inside of a {@link KeysetRow}: its data, the time line of each key, and the commands. */
 record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
-  Markup draw(boolean open) {
-    TimeLine line = TimeLine.of(keyset, text.now());
-    List<RotationDescriptor.Key> newestFirst = new ArrayList<>(keyset.keys());
-    Collections.reverse(newestFirst);
+  Markup draw() {
+    List<RotationDescriptor.Key> keys = new ArrayList<>(keyset.keys());
+    Collections.reverse(keys);
+    List<RotationDescriptor.Key> destroyed = keys.stream().filter(KeysetBox::isGone).toList();
+    keys.removeAll(destroyed);
+    TimeLine line = TimeLine.of(keys, keyset.next().at(), text.now());
     return Markup.of(
-        """
-        <li><details class="box"%s><summary><h3>%s</h3> <span class="soft">%s%s</span>%s</summary>
-        <div class="inside"><p>%s</p>%s%s<ul>
-        %s%s
-        %s</ul></div></details></li>
-        """,
-        new Markup(open ? " open" : ""),
-        name,
-        keyset.template(),
-        keyset.policy() == null ? ", owned by " + keyset.owner() : "",
-        open ? Markup.NONE : gist(),
+        "<p>%s</p>%s%s%s%s%s%s<ul>\n%s%s%s\n%s</ul>",
         next(keyset.next()),
-        Markup.of(
-            "%s%s%s%s%s",
-            steps(),
-            obstacle(),
-            data(),
-            signing(),
-            new ColumnRows(name, text, this::precedesRun).draw(notes.columns())),
+        steps(),
+        obstacle(),
+        data(),
+        signing(),
+        new ColumnRows(name, text, counts()::precedesRun).draw(unfinishedColumns()),
         reencryption(keyset.reencryption()),
-        Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
+        Markup.join(keys.stream().map(key -> key(key, line)).toList()),
         line.hasHistory()
-            ? Markup.of("<li class=\"key\"><div></div>%s</li>", line.axis(text))
+            ? Markup.of(
+                "<li class=\"key\"><div></div><div>%s%s</div></li>",
+                line.axis(text), TimeLine.legend(keys))
             : Markup.NONE,
+        destroyed(destroyed),
         actions());
   }
 
-  /** Shows on a closed keyset that a run or a task is inside. */
-  private Markup gist() {
-    Reencryption run = keyset.reencryption();
-    Stream<String> tags =
-        run != null && isUnfinished(run)
-            ? Stream.of(RunText.kind(run) + " is not complete")
-            : tasks().map(it -> "Suggested: " + it.title());
-    return Markup.join(
-        tags.map(it -> Markup.of(" <span class=\"tag soft\">%s</span>", it)).toList());
+  private KeyCounts counts() {
+    return new KeyCounts(keyset, text);
+  }
+
+  /** Returns whether a key is destroyed, and no step of its destruction is left. */
+  private static boolean isGone(RotationDescriptor.Key key) {
+    return key.state() == KeyState.DESTROYED
+        && (key.destruction() == null || !key.destruction().isOpen());
+  }
+
+  private Markup destroyed(List<RotationDescriptor.Key> keys) {
+    List<Markup> all = new ArrayList<>();
+    for (RotationDescriptor.Key key : keys) {
+      all.add(
+          Markup.of(
+              "<div>Key %s%s: destroyed %s</div>",
+              key.id(),
+              key.compromised() ? ", compromised" : "",
+              text.timeWithDistance(key.times().get("destroyed"))));
+    }
+    return keys.isEmpty()
+        ? Markup.NONE
+        : Markup.of(
+            "<li class=\"soft\"><details><summary>%s</summary>%s</details></li>",
+            PageText.count(keys.size(), "destroyed key"), Markup.join(all));
   }
 
   /** The open tasks that no row of a column shows. */
@@ -85,7 +96,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     tasks().forEach(each -> actions.add(each.draw(name, text)));
     if (keyset.policy() != null
         && keyset.keys().stream()
-            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || hasOutdatedCount(key))) {
+            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || counts().isOutdated(key))) {
       actions.add(Suggestion.COUNT.offer(name, text));
     }
     return Markup.join(actions);
@@ -134,8 +145,12 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         : Markup.of("<p><b>This keyset does not rotate automatically:</b> %s</p>", obstacle);
   }
 
+  private List<ColumnStatus> unfinishedColumns() {
+    return notes.columns().stream().filter(column -> !column.isFinished()).toList();
+  }
+
   private boolean hasOwnRow(Data data) {
-    return notes.columns().stream().anyMatch(column -> column.data().equals(data.name()));
+    return unfinishedColumns().stream().anyMatch(column -> column.data().equals(data.name()));
   }
 
   private Markup data() {
@@ -183,7 +198,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,
         imported(key),
-        rows(key),
+        counts().of(key),
         line.draw(key, changes ? next.at() : null),
         Markup.of("%s%s", Markup.join(times), destroyable(key)),
         privateKey(key));
@@ -193,66 +208,6 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return notes.imported().contains(Long.valueOf(key.id()))
         ? Markup.of(" <span class=\"tag\">imported</span>")
         : Markup.NONE;
-  }
-
-  private Markup rows(RotationDescriptor.Key key) {
-    References counted = key.references();
-    if (keyset.data().isEmpty()
-        || (key.state() == KeyState.PENDING && counted == null)
-        || key.state() == KeyState.DESTROYED) {
-      return Markup.NONE;
-    }
-    if (counted == null || Suggestion.isUncounted(key, keyset)) {
-      return Markup.of("<div class=\"soft\">Rows not counted on this instance</div>");
-    }
-    if (hasOutdatedCount(key)) {
-      return Markup.of("<div class=\"soft\">Rows not counted since the run changed them</div>");
-    }
-    List<Markup> columns =
-        new TreeMap<>(counted.byData())
-            .entrySet().stream()
-                .filter(each -> each.getValue() > 0)
-                .map(
-                    each ->
-                        Markup.of(
-                            "<span class=\"step\">%s: <b>%s</b>%s</span> ",
-                            each.getKey(), each.getValue(), counted.complete() ? "" : " or more"))
-                .toList();
-    return Markup.of(
-        "<div>%s<span class=\"step soft\">counted %s%s</span></div>",
-        columns.isEmpty()
-            ? Markup.of("<span class=\"step\"><b>No rows</b></span> ")
-            : Markup.join(columns),
-        text.time(counted.countedAt()),
-        counted.complete() ? "" : ", not in all columns");
-  }
-
-  private boolean hasOutdatedCount(RotationDescriptor.Key key) {
-    References counted = key.references();
-    return counted != null && key.state() != KeyState.DESTROYED && precedesRun(counted.countedAt());
-  }
-
-  /**
-   * Whether the run has changed rows since a count. A run can wait before its first change, so a
-   * later count is also outdated if it found no rows with the key to which the run is moving them.
-   */
-  private boolean precedesRun(Instant countedAt) {
-    Reencryption run = keyset.reencryption();
-    if (run == null || run.reencrypted() == 0) {
-      return false;
-    }
-    return countedAt.isBefore(run.startedAt())
-        || (isUnfinished(run)
-            && run.action().equals(KeyAction.REENCRYPT.text())
-            && keyset.keys().stream()
-                .filter(key -> key.id().equals(run.key()))
-                .map(RotationDescriptor.Key::references)
-                .anyMatch(
-                    it -> it != null && it.count() == 0 && !countedAt.isAfter(it.countedAt())));
-  }
-
-  private static boolean isUnfinished(Reencryption run) {
-    return !run.complete() && !run.outdated();
   }
 
   private Markup reencryption(@Nullable Reencryption run) {
@@ -277,33 +232,22 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
               : "The keyset has rotated since, and that key is no longer active.");
     }
     Rows rows = RunText.rows(run);
+    RunProgress progress = new RunProgress(run, notes.run());
     Long remaining = run.complete() ? null : rows.remaining();
-    boolean isHalted =
-        notes.run().isPaused() || notes.run().awaitsInstance() || run.problem() != null;
-    Duration left =
-        isHalted || remaining == null || remaining == 0 || rows.perSecond() == 0
-            ? null
-            : Duration.ofSeconds(Math.max(1, remaining / rows.perSecond()));
-    double share =
-        remaining == null
-            ? 0
-            : remaining == 0 ? 1 : (double) rows.read() / (rows.read() + remaining);
+    Duration left = progress.left();
     return Markup.of(
-        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s%s</div>%s%s",
+        "<p>%s: %s%s read, %s changed, %s failed%s%s%s%s</p>%s%s",
         title,
-        state(run),
-        rows.read(),
-        rows.changed(),
-        rows.failed(),
-        remaining == null ? "" : ", %s remaining".formatted(remaining),
+        progress.standstill().map(it -> it + ", ").orElse(""),
+        Text.number(rows.read()),
+        Text.number(rows.changed()),
+        Text.number(rows.failed()),
+        remaining == null ? "" : ", %s remaining".formatted(Text.number(remaining)),
         left == null
             ? ""
-            : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
+            : ", %s per second, about %s left".formatted(Text.number(rows.perSecond()), PageText.of(left)),
         RunText.limit(notes.run()),
         run.problem() == null || notes.run().isPaused() ? "" : ". " + run.problem(),
-        run.complete()
-            ? Markup.NONE
-            : TimeLine.share(isHalted ? "halted" : "active", share, 1, left),
         notes.run().awaitsInstance()
             ? Markup.of(
                 "<p>%s<br>%s</p>",
@@ -314,16 +258,6 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             : Markup.of(
                 "<p>Its updates fire these triggers: %s. Rows that a trigger copies are neither encrypted nor counted.</p>",
                 String.join(", ", run.triggers())));
-  }
-
-  private String state(Reencryption run) {
-    if (run.complete()) {
-      return run.failed() > 0 ? "ended with failed rows, " : "done, ";
-    }
-    if (notes.run().awaitsInstance()) {
-      return "waiting for an instance, ";
-    }
-    return notes.run().isPaused() ? "paused, " : "";
   }
 
   private Markup signing() {

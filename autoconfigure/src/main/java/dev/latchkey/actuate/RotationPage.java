@@ -1,30 +1,25 @@
 package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
-import dev.latchkey.actuate.RotationDescriptor.Lookup;
-import dev.latchkey.actuate.SecretDescriptor.Lease;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageStyle;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.ProblemText;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link RotationEndpoint} as a page for people: problems first, then keysets, secrets,
@@ -33,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RotationPage {
 
-  /** A longer list is closed, except for what requires attention. */
+  /** With more keysets than these, all rows are closed. */
   private static final int MAX_OPEN = 3;
 
   private static final Markup DO_NOT_RESTART =
@@ -44,7 +39,7 @@ final class RotationPage {
   private final List<Problem> problems;
   private final Function<String, KeysetNotes> notes;
   private final PageText text;
-  private final Set<String> troubled = new HashSet<>();
+  private final Map<Subject, Problem> worst = new HashMap<>();
 
   private RotationPage(
       RotationDescriptor status,
@@ -55,7 +50,7 @@ final class RotationPage {
     this.problems = problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
     this.notes = notes;
     this.text = text;
-    problems.stream().flatMap(each -> Stream.ofNullable(each.name())).forEach(troubled::add);
+    this.problems.forEach(each -> worst.putIfAbsent(each.subject(), each));
   }
 
   static String of(
@@ -70,6 +65,7 @@ final class RotationPage {
     String summary = problems.isEmpty() ? "OK" : ProblemText.summary(problems);
     String title =
         status.application() == null ? "Latchkey" : "Latchkey in " + status.application();
+    SecretRows rows = new SecretRows(text);
     return Markup.of(
         """
         <!DOCTYPE html>
@@ -82,9 +78,10 @@ final class RotationPage {
         <style>%s</style>
         </head>
         <body>
-        <header><h1>%s</h1><p class="status %s">%s</p><p class="soft">%s%s%sShown at %s. <a href="">Refresh</a></p></header>
+        <header><h1>%s</h1><p class="status %s">%s</p><p class="soft">%s. All times are in UTC. <a href="">Refresh</a></p></header>
         <main>
-        %s%s%s%s%s%s%s%s%s
+        %s<p class="facts soft">%s</p>
+        %s%s%s%s%s%s%s
         </main>
         </body>
         </html>
@@ -96,56 +93,107 @@ final class RotationPage {
         title,
         problems.isEmpty() ? "ok" : "attention " + problems.get(0).severity().text(),
         summary,
-        status.instance() == null ? "" : "Instance %s. ".formatted(status.instance()),
-        store(),
-        status.lastBackup() == null
-            ? Markup.NONE
-            : Markup.of("Last backup: %s. ", text.timeWithDistance(status.lastBackup())),
         text.time(text.now()),
         problems.stream().anyMatch(Problem::forbidsRestart) ? DO_NOT_RESTART : Markup.NONE,
-        section("Requires attention", "problems", problems, this::problem),
-        named("Keysets", status.keysets(), this::keyset),
-        status.keysets().values().stream().anyMatch(it -> TimeLine.of(it, text.now()).hasHistory())
-            ? TimeLine.legend()
-            : Markup.NONE,
-        named("Secrets", status.secrets(), this::secret),
-        named("Certificates", status.certificates(), this::certificate),
-        section("Lookups at startup", "", status.lookups(), this::lookup),
-        section("Hidden references", "", status.hiddenReferences(), RotationPage::hidden),
+        Markup.each("<span>%s</span> ", facts()),
+        problems.isEmpty()
+            ? Markup.NONE
+            : Markup.of(
+                "<section>\n<h2>Requires attention</h2>\n<ol class=\"entries\">\n%s</ol>\n</section>\n",
+                Markup.join(problems.stream().map(this::problem).toList())),
+        PageRow.table(
+            "Keysets",
+            rows(status.keysets(), Subject::keyset, this::keyset),
+            "Active key",
+            "Rotation",
+            "Stored data",
+            "State"),
+        PageRow.table(
+            "Secrets",
+            rows(status.secrets(), Subject::secret, rows::secret),
+            "Version",
+            "Changes",
+            "Reference",
+            "State"),
+        PageRow.table(
+            "Certificates",
+            rows(status.certificates(), Subject::certificate, rows::certificate),
+            "Validity",
+            "Renewal",
+            "Subject",
+            "State"),
+        PageRow.table(
+            "Lookups at startup",
+            status.lookups().stream().map(rows::lookup).toList(),
+            "Version",
+            "Read",
+            "Reference"),
+        PageRow.table(
+            "Hidden references",
+            status.hiddenReferences().stream().map(SecretRows::hidden).toList()),
         footer());
   }
 
-  private String store() {
+  private List<Markup> facts() {
+    List<Markup> facts = new ArrayList<>();
+    nextRotation().ifPresent(facts::add);
+    if (status.lastBackup() != null) {
+      facts.add(Markup.of("Last backup: %s", text.distance(status.lastBackup())));
+    }
     RotationDescriptor.Freshness freshness = status.freshness();
-    return status.store() == null || freshness == null
-        ? ""
-        : "Store: %s, last confirmed as current %s ago%s. "
-            .formatted(
-                status.store().type(),
-                freshness.age(),
-                freshness.state().equals("stale") ? " (stale)" : "");
+    if (status.store() != null && freshness != null) {
+      facts.add(
+          Markup.of(
+              "Store: %s, confirmed as current %s ago%s",
+              status.store().type(),
+              freshness.age(),
+              freshness.state().equals("stale") ? " (stale)" : ""));
+    }
+    if (status.instance() != null) {
+      facts.add(Markup.of("Instance: %s", status.instance()));
+    }
+    return facts;
   }
 
-  private <T> Markup named(String title, Map<String, T> all, BiFunction<String, T, Markup> item) {
-    return section(
-        title,
-        "",
-        all.entrySet().stream()
-            .sorted(
-                Comparator.<Map.Entry<String, T>, Boolean>comparing(
-                        each -> !troubled.contains(each.getKey()))
-                    .thenComparing(Map.Entry::getKey))
-            .toList(),
-        each -> item.apply(each.getKey(), each.getValue()));
+  /** Names the keyset that rotates first, and counts those that seem to rotate with it. */
+  private Optional<Markup> nextRotation() {
+    List<Map.Entry<String, Instant>> planned = new ArrayList<>();
+    status
+        .keysets()
+        .forEach(
+            (name, keyset) ->
+                Optional.ofNullable(KeysetRow.rotatesAt(keyset))
+                    .ifPresent(at -> planned.add(Map.entry(name, at))));
+    Function<Instant, String> when =
+        at -> at.isAfter(text.now()) ? TimeText.distance(at, text.now()) : "due now";
+    return planned.stream()
+        .min(Map.Entry.comparingByValue())
+        .map(
+            first -> {
+              String time = when.apply(first.getValue());
+              long more =
+                  planned.stream().filter(it -> when.apply(it.getValue()).equals(time)).count() - 1;
+              return Markup.of(
+                  "Next rotation: <b>%s%s, %s</b>",
+                  first.getKey(), more == 0 ? "" : " and %s more".formatted(more), time);
+            });
   }
 
-  private static <T> Markup section(
-      String title, String type, Collection<T> all, Function<T, Markup> item) {
-    return all.isEmpty()
-        ? Markup.NONE
-        : Markup.of(
-            "<section>\n<h2>%s (%s)</h2>\n<ul class=\"%s\">\n%s</ul>\n</section>\n",
-            title, all.size(), type, Markup.join(all.stream().map(item).toList()));
+  private interface Row<T> {
+    Markup draw(String name, T descriptor, Optional<Problem> worst);
+  }
+
+  /** Draws the rows that have a problem first. */
+  private <T> List<Markup> rows(Map<String, T> all, Function<String, Subject> subject, Row<T> row) {
+    Function<String, Optional<Problem>> problem =
+        subject.andThen(worst::get).andThen(Optional::ofNullable);
+    return all.entrySet().stream()
+        .sorted(
+            Comparator.<Map.Entry<String, T>, Boolean>comparing(
+                    each -> problem.apply(each.getKey()).isEmpty())
+                .thenComparing(Map.Entry::getKey))
+        .map(each -> row.draw(each.getKey(), each.getValue(), problem.apply(each.getKey())))
+        .toList();
   }
 
   private Markup problem(Problem problem) {
@@ -160,94 +208,17 @@ final class RotationPage {
     String name = Objects.requireNonNullElse(problem.name(), "KEYSET");
     remedy.requests().forEach(each -> parts.add(step("Send", text.request(name, each))));
     return Markup.of(
-        "<li class=\"%s\"><span class=\"tag\">%s: %s</span> %s</li>\n",
-        problem.severity().text(),
-        problem.severity().text(),
-        problem.kind().name(),
-        Markup.join(parts));
+        "<li class=\"%s\"><span class=\"tag %1$s\">%1$s: %s</span> %s</li>\n",
+        problem.severity().text(), problem.kind().name(), Markup.join(parts));
   }
 
   private static Markup step(String label, Object content) {
     return Markup.of("<div><b>%s:</b> %s</div>", label, content);
   }
 
-  private Markup keyset(String name, Keyset keyset) {
-    return new KeysetBox(name, keyset, notes.apply(name), text)
-        .draw(troubled.contains(name) || status.keysets().size() <= MAX_OPEN);
-  }
-
-  private Markup secret(String name, SecretDescriptor secret) {
-    return Markup.of(
-        "<li><div class=\"box\"><h3>%s</h3> <span class=\"soft\">%s, version %s%s, confirmed"
-            + " %s</span>%s<ul>%s</ul></div></li>\n",
-        name,
-        secret.reference(),
-        secret.version(),
-        secret.stale() ? ", stale" : "",
-        text.timeWithDistance(secret.times().get("confirmed")),
-        lease(secret.lease()),
-        ifTroubled(name, Suggestion.READ_SECRET));
-  }
-
-  private Markup ifTroubled(String name, Suggestion onInstance) {
-    return troubled.contains(name) && text.commands().reachInstance()
-        ? onInstance.draw(name, text)
-        : Markup.NONE;
-  }
-
-  private Markup lease(@Nullable Lease lease) {
-    if (lease == null) {
-      return Markup.NONE;
-    }
-    Instant now = text.now();
-    Instant ends = lease.times().getOrDefault("ends", now);
-    Instant start = lease.times().getOrDefault("renewed", lease.times().getOrDefault("taken", now));
-    Duration left = Duration.between(now, ends);
-    double share =
-        (double) Math.max(0, left.toMillis())
-            / Math.max(1, Duration.between(start, ends).toMillis());
-    return Markup.of(
-        "%s<span class=\"soft\">Lease expires %s%s</span>",
-        TimeLine.share("active", share, 0, left.isNegative() ? null : left),
-        text.timeWithDistance(ends),
-        lease.renewable() ? ", unless it is renewed" : "");
-  }
-
-  private Markup certificate(String name, CertificateDescriptor certificate) {
-    return Markup.of(
-        "<li><div class=\"box\"><h3>%s</h3> %s<div class=\"soft\">Trusts %s</div><ul>%s</ul></div></li>\n",
-        name,
-        certificate.serial() == null
-            ? Markup.NONE
-            : Markup.of(
-                "<span class=\"soft\">%s from %s, serial %s</span>%s<div>Expires %s, next renewal %s</div>",
-                certificate.subject(),
-                certificate.signedBy(),
-                certificate.serial(),
-                certificate.issuer() == null
-                    ? Markup.NONE
-                    : Markup.of("<div class=\"soft\">Signed by %s</div>", certificate.issuer()),
-                text.timeWithDistance(certificate.expires()),
-                text.timeWithDistance(certificate.nextRenewal())),
-        certificate.trusts().isEmpty() ? "no issuer" : String.join("; ", certificate.trusts()),
-        certificate.serial() == null
-            ? Markup.NONE
-            : ifTroubled(name, Suggestion.RENEW_CERTIFICATE));
-  }
-
-  private Markup lookup(Lookup lookup) {
-    return Markup.of(
-        "<li><div class=\"box\">%s <span class=\"soft\">from %s%s, read %s</span></div></li>\n",
-        lookup.property(),
-        lookup.reference(),
-        lookup.version() == null ? "" : ", version " + lookup.version(),
-        text.time(lookup.readAt()));
-  }
-
-  private static Markup hidden(RotationDescriptor.HiddenReference it) {
-    return Markup.of(
-        "<li><div class=\"box\">%s: %s <span class=\"soft\">%s hides %s. %s.</span></div></li>\n",
-        it.property(), it.comparison(), it.hiddenBy(), it.reference(), it.advice());
+  private Markup keyset(String name, Keyset keyset, Optional<Problem> problem) {
+    return new KeysetRow(name, keyset, notes.apply(name), text)
+        .draw(problem, status.keysets().size() <= MAX_OPEN);
   }
 
   private Markup footer() {

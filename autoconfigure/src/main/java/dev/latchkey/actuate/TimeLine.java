@@ -1,7 +1,6 @@
 package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Key;
-import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import java.time.Duration;
@@ -22,14 +21,22 @@ record TimeLine(Instant from, Instant to, Instant now) {
 
   private static final double WIDTH = 1000;
 
+  private static final List<Map.Entry<String, String>> MEANINGS =
+      List.of(
+          Map.entry("pending", "next: known to the instances, not used yet"),
+          Map.entry("active", "active: encrypts and signs"),
+          Map.entry("retired", "retired: only decrypts and verifies"),
+          Map.entry("disabled", "disabled"),
+          Map.entry("destroy-scheduled", "scheduled for destruction"),
+          Map.entry("compromised", "compromised"));
+
   /** From the first key to the next step, or to now. */
-  static TimeLine of(Keyset keyset, Instant now) {
+  static TimeLine of(List<Key> keys, @Nullable Instant next, Instant now) {
     Instant first =
-        keyset.keys().stream()
+        keys.stream()
             .flatMap(key -> key.times().values().stream())
             .min(Instant::compareTo)
             .orElse(now);
-    Instant next = keyset.next().at();
     Instant last = next != null && next.isAfter(now) ? next : now;
     return new TimeLine(first, last.plusSeconds(1), now);
   }
@@ -75,26 +82,21 @@ record TimeLine(Instant from, Instant to, Instant now) {
         "<div class=\"axis soft\">%s%s%s</div>", text.time(from), text.time(middle), text.time(to));
   }
 
-  static Markup legend() {
+  /** Explains the colors of the states that some keys have had. */
+  static Markup legend(List<Key> keys) {
+    List<Markup> swatches = new ArrayList<>();
+    for (Map.Entry<String, String> each : MEANINGS) {
+      if (keys.stream().anyMatch(key -> key.times().containsKey(each.getKey()))) {
+        swatches.add(swatch(each.getKey(), each.getValue()));
+      }
+    }
     return Markup.of(
-        "<p class=\"legend soft\">%s</p>\n",
-        Markup.join(
-            List.of(
-                swatch("pending", "next: known to the instances, not used yet"),
-                swatch("active", "active: encrypts and signs"),
-                swatch("retired", "retired: only decrypts and verifies"),
-                swatch("disabled", "disabled"),
-                swatch("destroy-scheduled", "scheduled for destruction"),
-                swatch("compromised", "compromised"),
-                swatch("active planned", "pale: planned"),
-                swatch("now", "now"))));
+        "<div class=\"legend soft\">%s%s%s</div>",
+        Markup.join(swatches), swatch("active planned", "pale: planned"), swatch("now", "now"));
   }
 
   private static Markup swatch(String type, String meaning) {
-    return Markup.of(
-        "<span class=\"step\">%s%s</span> ",
-        svg(List.of(Markup.of("<rect class=\"%s\" width=\"1000\" height=\"10\"/>", type))),
-        meaning);
+    return Markup.of("<span class=\"step\"><i class=\"%s\"></i>%s</span> ", type, meaning);
   }
 
   private Markup bar(String type, Instant start, Instant end) {

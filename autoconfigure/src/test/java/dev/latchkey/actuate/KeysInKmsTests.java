@@ -121,7 +121,7 @@ class KeysInKmsTests {
                           shown,
                           KeysetNotes.NONE,
                           new PageText(Instant.now(), new CurlCommands("https://shop.example")))
-                      .draw(true)
+                      .draw()
                       .text())
               .contains("Private key: " + active, "Unused keys in the KMS: " + unused);
           assertThat(meters.get("latchkey.signing.unused").gauge().value()).isOne();

@@ -95,7 +95,7 @@ class RotationPageTests {
     assertThat(page(example()))
         .contains(
             "Next: key 1298982588 becomes active, <time datetime=\"2027-02-22T22:58:32Z\">22 Feb"
-                + " 2027 22:58 UTC</time> (in 90 days). Blocked: the store is away");
+                + " 2027 22:58</time> (in 90 days). Blocked: the store is away");
   }
 
   @Test
@@ -122,7 +122,7 @@ class RotationPageTests {
   @Test
   void offersToReencryptWhileARetiredKeyHasRowsAndThenToDestroyIt() {
     assertThat(pageWithRetiredRows(1200))
-        .contains("rows of customer.iban: <b>1200</b>", "still accepts plaintext", "reencrypt")
+        .contains("rows of customer.iban: <b>1,200</b>", "still accepts plaintext", "reencrypt")
         .contains("to key 1", "<b>outdated</b>")
         .doesNotContain("done", "schedule-destroy", "Rotate now");
     assertThat(pageWithRetiredRows(0)).contains("<b>No rows</b>", "Schedule key 1 for destruction");
@@ -200,7 +200,7 @@ class RotationPageTests {
   }
 
   @Test
-  void showsTheModeThePlaintextRowsAndTheNextStepOfEachColumn() {
+  void showsTheModeThePlaintextRowsAndTheNextStepOfEachUnfinishedColumn() {
     List<ColumnStatus> columns =
         List.of(
             new ColumnStatus("rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null),
@@ -211,15 +211,17 @@ class RotationPageTests {
                 Text.of("Encrypt them."),
                 Request.reencrypt()),
             new ColumnStatus(
-                "rows of a.d", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null));
+                "rows of a.d", Mode.REFUSE, new Count(3, NOW, true), Text.of("Repair them."), null),
+            new ColumnStatus(
+                "rows of a.e", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null));
 
     assertThat(pageWith(KeysetNotes.ofColumns(columns)))
         .containsSubsequence(
             "a.&lt;b&gt;", "WRITE", "not counted", "<code>&lt;accept&gt;</code>", "a.c")
         .containsSubsequence(
             "a.c", "ACCEPT", "<b>12</b> or more", "Encrypt them.", "rotation/orders", "a.d")
-        .containsSubsequence("a.d", "REFUSE", "<b>0</b></div>", "Done.")
-        .doesNotContain("by itself", "imported");
+        .containsSubsequence("a.d", "REFUSE", "<b>3</b></div>", "Repair them.")
+        .doesNotContain("by itself", "imported", "Done.");
   }
 
   private static String pageWith(KeysetNotes orders) {
@@ -232,7 +234,7 @@ class RotationPageTests {
     assertThat(page(example()))
         .containsSubsequence(
             "<div class=\"axis soft\">",
-            "20 Oct 2025",
+            "29 Nov 2025",
             "22 Feb 2027",
             "retired: only decrypts and verifies");
   }
@@ -288,11 +290,12 @@ class RotationPageTests {
     HiddenReference hidden = new HiddenReference("KEY", "dir@a#b", "<img>", "differs", "Ask");
 
     assertThat(page(example().with(List.of(hidden))))
-        .contains("Hidden references (1)", "KEY: differs", "&lt;img&gt; hides dir@a#b");
+        .contains(
+            "Hidden references (1)", "<h3>KEY</h3>", "differs", "&lt;img&gt; hides dir@a#b", "Ask");
   }
 
   @Test
-  void showsAThousandKeysetsAndOpensOnlyThoseWithProblems() {
+  void showsAThousandKeysetsClosedAndThoseWithProblemsFirst() {
     Map<String, Keyset> keysets = new TreeMap<>();
     for (int i = 0; i < 1000; i++) {
       keysets.put("keyset-" + i, keyset("AES256_GCM", null));
@@ -309,8 +312,8 @@ class RotationPageTests {
                 Map.of(),
                 List.of()));
 
-    assertThat(page.split("<details")).hasSize(1001);
-    assertThat(page).containsOnlyOnce(" open>");
+    assertThat(page.split("<details class=\"row\"")).hasSize(1001);
+    assertThat(page).doesNotContain(" open>");
     assertThat(page.indexOf("<h3>keyset-500</h3>")).isLessThan(page.indexOf("<h3>keyset-0</h3>"));
     assertThat(page).hasSizeLessThan(4_000_000);
   }

@@ -32,7 +32,8 @@ class RunPageTests {
     assertThat(page(keyset, 3).split(" open>", -1)).hasSize(4);
     assertThat(page(keyset, 4))
         .doesNotContain(" open>")
-        .contains("Re-encryption is not complete</span></summary>");
+        .containsSubsequence(
+            "<summary>", "Re-encryption: <b>25%</b>", "about 1m left", "</summary>");
   }
 
   @ParameterizedTest
@@ -63,7 +64,7 @@ class RunPageTests {
     "1000, 90, 0, Rows not counted since the run",
     "1000, 90, 7, Rows not counted since the run",
     "1000, 50, 0, Rows not counted since the run",
-    "1000, 10, 1000, <b>1000</b>",
+    "1000, 10, 1000, '<b>1,000</b>'",
     "0, 90, 0, No rows"
   })
   void showsNoCountThatTheRunHasOutdated(long changed, int age, long rows, String expected) {

@@ -21,6 +21,11 @@ public record Markup(String text) {
     return new Markup(parts.stream().map(Markup::text).collect(Collectors.joining()));
   }
 
+  /** Puts each value into a template with one {@code %s}. */
+  public static Markup each(String template, Collection<?> values) {
+    return join(values.stream().map(value -> of(template, value)).toList());
+  }
+
   /** Needs no Spring Web, since any application can save the page. */
   private static String escape(@Nullable Object value) {
     if (value instanceof Markup markup) {

@@ -61,10 +61,25 @@ public record PageText(Instant now, Commands commands) {
     return Markup.of("%s (%s)", time(time), TimeText.distance(time, now));
   }
 
+  /** Draws a time without its zone, which the page names once. */
   public Markup time(Instant time) {
-
     return Markup.of(
-        "<time datetime=\"%s\">%s</time>", time.truncatedTo(ChronoUnit.SECONDS), TimeText.of(time));
+        "<time datetime=\"%s\">%s</time>",
+        time.truncatedTo(ChronoUnit.SECONDS), TimeText.withoutZone(time));
+  }
+
+  /** Draws the distance from now, with the time as its tooltip. */
+  public Markup distance(Instant time) {
+    return Markup.of(
+        "<time datetime=\"%s\" title=\"%s\">%s</time>",
+        time.truncatedTo(ChronoUnit.SECONDS),
+        TimeText.withoutZone(time),
+        TimeText.distance(time, now));
+  }
+
+  /** Formats a count with its noun, such as {@code 1 key} and {@code 1,200 keys}. */
+  public static String count(long count, String noun) {
+    return "%s %s%s".formatted(Text.number(count), noun, count == 1 ? "" : "s");
   }
 
   /** Formats a duration with its two largest units, such as {@code 52d} and {@code 3h20m}. */
