@@ -13,17 +13,14 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
-import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +111,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     if (next.at() == null) {
       return Markup.of("No step is planned.");
     }
+    if (keyset.keys().stream().anyMatch(it -> it.id().equals(next.key()) && it.keptBy() != null)) {
+      return Markup.of("Key %s is kept, because rows need it.", next.key());
+    }
     String key = next.key() == null ? "" : "key " + next.key() + " ";
     return Markup.of(
         "Next: %s%s, %s%s",
@@ -189,7 +189,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return Markup.of(
         """
         <li class="key"><div>%s <span class="tag %s">%s</span>%s%s</div>
-        <div>%s%s<span class="soft">%s</span>%s</div></li>
+        <div>%s%s<span class="soft">%s</span>%s%s</div></li>
         """,
         key.id(),
         state,
@@ -201,6 +201,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         counts().of(key),
         line.draw(key, changes ? next.at() : null),
         Markup.of("%s%s", Markup.join(times), destroyable(key)),
+        key.keptBy() == null
+            ? Markup.NONE
+            : Markup.of("<div>This key still decrypts, because %s.</div>", key.keptBy()),
         privateKey(key));
   }
 
@@ -245,7 +248,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         remaining == null ? "" : ", %s remaining".formatted(Text.number(remaining)),
         left == null
             ? ""
-            : ", %s per second, about %s left".formatted(Text.number(rows.perSecond()), PageText.of(left)),
+            : ", %s per second, about %s left"
+                .formatted(Text.number(rows.perSecond()), PageText.of(left)),
         RunText.limit(notes.run()),
         run.problem() == null || notes.run().isPaused() ? "" : ". " + run.problem(),
         notes.run().awaitsInstance()

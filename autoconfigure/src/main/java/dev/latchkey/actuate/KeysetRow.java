@@ -47,8 +47,8 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   }
 
   /**
-   * Returns when the active key is replaced, or null if that is not planned. The next step has
-   * that time, unless the step of another key precedes the rotation.
+   * Returns when the active key is replaced, or null if that is not planned. The next step has that
+   * time, unless the step of another key precedes the rotation.
    */
   static @Nullable Instant rotatesAt(Keyset keyset) {
     Policy policy = keyset.policy();
@@ -83,7 +83,8 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     Instant at = rotatesAt(keyset);
     Instant since = activeSince(keyset);
     if (at == null || since == null) {
-      return PageRow.cell(policy.period().equals("never") ? "Rotates on request" : "Rotation waits");
+      return PageRow.cell(
+          policy.period().equals("never") ? "Rotates on request" : "Rotation waits");
     }
     boolean isBlocked = keyset.next().blockedBy() != null;
     if (!at.isAfter(text.now())) {
@@ -97,7 +98,8 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return PageRow.cell(
         "Rotates " + TimeText.distance(at, text.now()),
         Markup.of(
-            "%s%s", TimeLine.share(isBlocked ? "halted" : "active", share, 1, null), text.time(at)));
+            "%s%s",
+            TimeLine.share(isBlocked ? "halted" : "active", share, 1, null), text.time(at)));
   }
 
   private Markup state(Optional<Problem> worst) {
@@ -121,12 +123,18 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     if (scheduled > 0) {
       facts.add(PageRow.colored("destroy-scheduled", scheduled + " scheduled for destruction"));
     }
+    if (keyset.keys().stream().anyMatch(key -> key.keptBy() != null)) {
+      facts.add("Rows keep a key past decrypt-for");
+    }
     if (keyset.data().stream().anyMatch(Data::acceptsPlaintext)) {
       boolean writes = keyset.data().stream().anyMatch(Data::writesPlaintext);
       facts.add(PageRow.colored("plaintext", writes ? "Writes plaintext" : "Accepts plaintext"));
     }
     if (worst.isEmpty()) {
-      new KeysetBox(name, keyset, notes, text).tasks().limit(1).forEach(it -> facts.add("Suggested: " + it.title()));
+      new KeysetBox(name, keyset, notes, text)
+          .tasks()
+          .limit(1)
+          .forEach(it -> facts.add("Suggested: " + it.title()));
     }
     return PageRow.state(worst, keyset.problem() == null, facts);
   }

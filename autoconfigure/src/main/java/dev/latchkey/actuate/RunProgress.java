@@ -49,7 +49,7 @@ record RunProgress(Reencryption run, RunState state) {
     return switch (state.phase()) {
       case PAUSED -> Optional.of("paused");
       case INTERRUPTED -> Optional.of("interrupted");
-      case BETWEEN_PASSES -> Optional.of("waiting for its next pass");
+      case BETWEEN_PASSES -> Optional.ofNullable(RunText.waiting(state));
       case NONE, ENDED, OPEN -> Optional.empty();
     };
   }

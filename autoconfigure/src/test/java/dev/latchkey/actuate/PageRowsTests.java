@@ -40,6 +40,7 @@ final class PageRowsTests {
   private Next next = new Next("promote", "9", inDays(54), null);
   private @Nullable String period = "90d";
   private @Nullable String failure;
+  private @Nullable String keptBy;
   private KeysetNotes notes = KeysetNotes.NONE;
 
   @ParameterizedTest
@@ -115,6 +116,18 @@ final class PageRowsTests {
   }
 
   @Test
+  void saysThatRowsKeepAKeyInsteadOfAnnouncingItsStep() {
+    keptBy = "rows of <a> keep it";
+    add(KeyState.RETIRED, null);
+    next = new Next("disable", "1", inDays(-1), null);
+
+    assertThat(closedRow()).contains("Rows keep a key past decrypt-for");
+    assertThat(page(Map.of("orders", keyset())))
+        .contains("still decrypts, because rows of &lt;a&gt; keep it.")
+        .doesNotContain("is disabled");
+  }
+
+  @Test
   void showsTheWorstProblemOfTheKeysetAndNotThatOfASecretWithItsName() {
     add(KeyState.ACTIVE, null);
     problems.add(ProblemKind.critical("rejected").reported("no").about(Subject.secret("orders")));
@@ -164,7 +177,14 @@ final class PageRowsTests {
     String page =
         RotationPageTests.page(
             new RotationDescriptor(
-                "ok", List.of(), null, null, Map.of(), example.secrets(), example.lookups(), certificates));
+                "ok",
+                List.of(),
+                null,
+                null,
+                Map.of(),
+                example.secrets(),
+                example.lookups(),
+                certificates));
 
     assertThat(words(page))
         .contains(
@@ -177,11 +197,15 @@ final class PageRowsTests {
 
   private String closedRow() {
     String page = page(Map.of("orders", keyset()));
-    return words(page.substring(page.indexOf("<summary><hgroup>"), page.indexOf("<div class=\"inside")));
+    return words(
+        page.substring(page.indexOf("<summary><hgroup>"), page.indexOf("<div class=\"inside")));
   }
 
   private static String words(String html) {
-    return html.replaceAll("</?(h3|p)>", " ").replaceAll("<[^>]+>", "").replaceAll("\\s+", " ").strip();
+    return html.replaceAll("</?(h3|p)>", " ")
+        .replaceAll("<[^>]+>", "")
+        .replaceAll("\\s+", " ")
+        .strip();
   }
 
   private String page(Map<String, Keyset> keysets) {
@@ -204,7 +228,9 @@ final class PageRowsTests {
             Map.of(RotationDescriptor.kebab(state), inDays(-36)),
             new Operations(0, 0, null),
             null,
-            count));
+            count,
+            null,
+            keptBy));
   }
 
   private Keyset keyset() {
