@@ -22,6 +22,9 @@ public record ProblemKind(String name, Severity severity) {
   /** The kind of a key that data may need, and that no backup has. */
   public static final ProblemKind NOT_BACKED_UP = critical("key-not-backed-up");
 
+  /** The kind of data that a compromised key may still protect. */
+  public static final ProblemKind COMPROMISED_DATA = critical("compromised-data");
+
   /** The kind of a backup that should be written again. */
   public static final ProblemKind BACKUP_OUTDATED = warning("backup-outdated");
 
@@ -114,7 +117,7 @@ public record ProblemKind(String name, Severity severity) {
       return new Problem(
           null,
           kind,
-          text.plus(text.isEmpty() ? "" : ": ").plus(failure.getMessage()),
+          text.plus(text.isEmpty() ? "" : ": ").plus(Text.messageOf(failure)),
           Remedy.of(failure),
           Outage.of(failure).orElse(null));
     }

@@ -2,6 +2,8 @@ package dev.latchkey.internal.problem;
 
 import dev.latchkey.LatchkeyException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -15,11 +17,24 @@ import java.util.stream.Stream;
  * @param commands the shell commands or statements to run then, in order
  * @param requests the requests to send then, in order
  * @param risks what can go wrong, as sentences; always includes the risks of all requests
+ * @param performed the request that a command performs, with its keyset, for each command that has
+ *     replaced a request
  */
 public record Remedy(
-    boolean waits, Text text, List<String> commands, List<Request> requests, List<String> risks) {
+    boolean waits,
+    Text text,
+    List<String> commands,
+    List<Request> requests,
+    List<String> risks,
+    Map<String, Request> performed) {
+
+  public Remedy(
+      boolean waits, Text text, List<String> commands, List<Request> requests, List<String> risks) {
+    this(waits, text, commands, requests, risks, Map.of());
+  }
 
   public Remedy {
+    performed = Map.copyOf(performed);
     commands = List.copyOf(commands);
     requests = List.copyOf(requests);
     risks =
@@ -53,19 +68,25 @@ public record Remedy(
   }
 
   public Remedy run(List<String> more) {
-    return new Remedy(false, text, concat(commands, more), requests, risks);
+    return new Remedy(false, text, concat(commands, more), requests, risks, performed);
   }
 
   public Remedy send(Request request) {
-    return new Remedy(false, text, commands, concat(requests, List.of(request)), risks);
+    return new Remedy(false, text, commands, concat(requests, List.of(request)), risks, performed);
   }
 
   public Remedy risking(String risk) {
-    return new Remedy(waits, text, commands, requests, concat(risks, List.of(risk)));
+    return new Remedy(waits, text, commands, requests, concat(risks, List.of(risk)), performed);
   }
 
   public Remedy withText(UnaryOperator<Text> change) {
-    return new Remedy(waits, change.apply(text), commands, requests, risks);
+    return new Remedy(waits, change.apply(text), commands, requests, risks, performed);
+  }
+
+  /** Returns all requests, including those that commands perform. */
+  public List<Request> allRequests() {
+    return concat(
+        commands.stream().map(performed::get).filter(Objects::nonNull).toList(), requests);
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

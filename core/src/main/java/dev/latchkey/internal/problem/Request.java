@@ -101,8 +101,13 @@ public record Request(
   }
 
   /** This request for another keyset than the subject of the problem. */
-  public Request to(String keyset) {
+  public Request to(@Nullable String keyset) {
     return new Request(fields, keyset, property, needsInstance, risk);
+  }
+
+  /** Returns this request for a keyset, unless it names another. */
+  public Request orTo(String subject) {
+    return keyset == null ? to(subject) : this;
   }
 
   /** This request for a process with a setting, such as {@code a.b=c}. */
@@ -124,6 +129,16 @@ public record Request(
     Map<String, Object> all = new LinkedHashMap<>(fields);
     all.put(field, value);
     return new Request(Collections.unmodifiableMap(all), keyset, property, needsInstance, risk);
+  }
+
+  /** Returns the key to act on, or null if the action takes none. */
+  public @Nullable String key() {
+    return (String) fields.get("key");
+  }
+
+  /** Returns what this request has in common with those for other keys. */
+  public Request forAnyKey() {
+    return key() == null ? this : with("key", "");
   }
 
   /** Whether only the application's jar can perform it, and not the endpoint. */

@@ -23,4 +23,9 @@ public record Subject(String type, String name) {
   public String text() {
     return type + " " + name;
   }
+
+  /** Begins a text with this subject, which a text for several subjects leaves out. */
+  public Text before(Text text) {
+    return Text.detail(text() + ": ", "").plus(text);
+  }
 }

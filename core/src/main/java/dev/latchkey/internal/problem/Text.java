@@ -1,6 +1,7 @@
 package dev.latchkey.internal.problem;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TimeText;
 import java.text.NumberFormat;
 import java.time.Instant;
@@ -9,7 +10,9 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * page and a terminal can each render them. Only templates are parsed, and the build requires them
  * to be constants. Text from users and servers stays as it is.
  *
- * @param parts strings, and values of the types {@link Code}, {@link Force}, {@link Rate}, {@link
- *     Instant} and {@link Request}
+ * @param parts strings, and values of the types {@link Code}, {@link Detail}, {@link Force}, {@link
+ *     Rate}, {@link Instant} and {@link Request}
  */
 public record Text(List<Object> parts) {
 
@@ -37,6 +40,19 @@ public record Text(List<Object> parts) {
     @Override
     public String toString() {
       return "`" + text + "`";
+    }
+  }
+
+  /**
+   * Words that differ from keyset to keyset, such as the IDs of keys. Texts that differ only in
+   * their details can be shown as one.
+   *
+   * @param general the words for several keysets or keys
+   */
+  public record Detail(String text, String general) {
+    @Override
+    public String toString() {
+      return text;
     }
   }
 
@@ -99,6 +115,31 @@ public record Text(List<Object> parts) {
                 : String.valueOf(value)));
   }
 
+  /** Creates a text that is one {@link Detail}. */
+  public static Text detail(String text, String general) {
+    return new Text(List.of(new Detail(text, general)));
+  }
+
+  /** Names a key by its ID, or in general as {@code the key}. */
+  public static Text key(Object id) {
+    return detail("key " + id, "the key");
+  }
+
+  /** Returns the text that was {@linkplain #attachTo attached} to a failure, or its message. */
+  public static Text messageOf(LatchkeyException failure) {
+    return Attachment.find(Text.class, failure).orElseGet(() -> valueOf(failure.getMessage()));
+  }
+
+  /** Keeps this text with a failure whose message it is. */
+  public <E extends LatchkeyException> E attachTo(E failure) {
+    return Attachment.add(this, failure);
+  }
+
+  /** Joins texts into a string, or returns nothing if there are none. */
+  public static Optional<String> join(String separator, List<Text> texts) {
+    return texts.stream().map(Text::toString).reduce((all, next) -> all + separator + next);
+  }
+
   /** Formats a count with separators, such as {@code 20,127}. */
   public static String number(long count) {
     return NumberFormat.getIntegerInstance(Locale.US).format(count);
@@ -139,6 +180,28 @@ public record Text(List<Object> parts) {
                         ? replacement.apply(type.cast(each)).parts.stream()
                         : Stream.of(each))
             .toList());
+  }
+
+  /** Returns this text for several keysets or keys, without its details. */
+  public Text general() {
+    return replace(Detail.class, it -> valueOf(it.general()));
+  }
+
+  /** Returns one text for several that differ at most in their details. */
+  public static Text forAll(List<Text> alike) {
+    Text first = alike.get(0);
+    return alike.stream().map(Text::toString).distinct().count() == 1 ? first : first.general();
+  }
+
+  /** Turns each occurrence of a name into a detail, for a text that a store has written. */
+  public Text withDetail(String name, String general) {
+    return replace(
+        String.class,
+        words ->
+            Stream.of(words.split(Pattern.quote(name), -1))
+                .map(Text::valueOf)
+                .reduce((all, next) -> all.plus(detail(name, general)).plus(next))
+                .orElseThrow());
   }
 
   /** The text as the endpoint shows it. */

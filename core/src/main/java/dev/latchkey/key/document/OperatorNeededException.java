@@ -1,6 +1,7 @@
 package dev.latchkey.key.document;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Text;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,12 +42,15 @@ public final class OperatorNeededException extends LatchkeyException {
 
   /** What an operator must do for this and for another part. */
   public OperatorNeededException and(OperatorNeededException other) {
-    String what = getMessage() + "; " + other.getMessage();
+    Text both = Text.of("%s; %s", Text.messageOf(this), Text.messageOf(other));
+    String what = both.toString();
     List<String> all = Stream.concat(commands.stream(), other.commands.stream()).toList();
-    return all.isEmpty()
-        ? new OperatorNeededException(
-            what, Stream.of(action(), other.action()).distinct().collect(Collectors.joining(" ")))
-        : new OperatorNeededException(what, all);
+    return both.attachTo(
+        all.isEmpty()
+            ? new OperatorNeededException(
+                what,
+                Stream.of(action(), other.action()).distinct().collect(Collectors.joining(" ")))
+            : new OperatorNeededException(what, all));
   }
 
   /** The commands for an operator, in order. */

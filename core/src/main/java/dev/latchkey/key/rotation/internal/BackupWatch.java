@@ -6,6 +6,7 @@ import static dev.latchkey.internal.problem.ProblemKind.NOT_BACKED_UP;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -86,7 +87,9 @@ final class BackupWatch {
       String ids =
           missing.stream().sorted().map("key %s"::formatted).collect(Collectors.joining(", "));
       return Optional.of(
-          NOT_BACKED_UP.of("the backup of %s lacks %s", record.createdAt(), ids).with(backUp));
+          NOT_BACKED_UP
+              .of("the backup of %s lacks %s", record.createdAt(), Text.detail(ids, "newer keys"))
+              .with(backUp));
     }
     return whyOutdated(record, keys)
         .map(

@@ -58,6 +58,7 @@ final class KeyDestroyer {
   private final RotationEvents events;
   private final Clock clock;
   private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
+  private final Map<Long, Text> reasons = new ConcurrentHashMap<>();
   private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
   private List<Long> unfencedAtLastCheck = List.of();
 
@@ -97,6 +98,14 @@ final class KeyDestroyer {
     Map<Long, OpenDestruction> all = new HashMap<>(remoteKeys.reopenedDestructions());
     all.putAll(open);
     return Map.copyOf(all);
+  }
+
+  /** Returns the reason of an open destruction with its details, which the status cannot hold. */
+  Text reason(String reason) {
+    return reasons.values().stream()
+        .filter(it -> it.toString().equals(reason))
+        .findAny()
+        .orElse(Text.valueOf(reason));
   }
 
   /**
@@ -315,6 +324,7 @@ final class KeyDestroyer {
   }
 
   private void waitFor(long key, LatchkeyException ex) {
+    reasons.put(key, Text.messageOf(ex));
     OpenDestruction waiting =
         new OpenDestruction(
             String.valueOf(ex.getMessage()),
@@ -371,7 +381,7 @@ final class KeyDestroyer {
         .ifPresent(
             found -> {
               throw new Step.Block(
-                      found.reason(),
+                      found.finding(),
                       found
                           .remedy()
                           .withText(

@@ -2,6 +2,8 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
@@ -114,8 +116,12 @@ record KeyRequests(
         .block();
   }
 
-  /** Performs a request on the generation in use, which is proven to be the newest. */
-  Optional<String> perform(
+  /**
+   * Performs a request on the generation in use, which is proven to be the newest.
+   *
+   * @return its risks
+   */
+  List<Text> perform(
       KeyAction action, @Nullable Long key, boolean force, String by, Inquiry inquiry) {
     if (action == KeyAction.DESTROY) {
       LatchkeyException failure =
@@ -123,7 +129,7 @@ record KeyRequests(
       if (failure != null) {
         throw failure;
       }
-      return Optional.empty();
+      return List.of();
     }
     if (action == KeyAction.ROTATE && !force) {
       Verdict ignored = inquiry.mayRotate(); // the planner sees the result
@@ -148,16 +154,19 @@ record KeyRequests(
           events.performed(action, key, force);
         }
         return Optional.ofNullable(block)
-            .map(it -> "Keyset %s: %s%s".formatted(name(), it.risk(), alsoUnique(action)))
+            .map(it -> Text.of("%s%s", it.risk(), alsoUnique(action)))
             .or(() -> heldBack(action))
-            .or(() -> risk(action, key, planner));
+            .map(Stream::of)
+            .orElseGet(() -> risks(action, key, planner))
+            .map(Subject.keyset(name())::before)
+            .toList();
       } catch (WriteConflictException ex) {
         if (attempt == ATTEMPTS) {
           throw ex;
         }
         keyset.followProved();
         if (action == KeyAction.ROTATE && keyset.metadata().active().id() != active) {
-          return Optional.empty(); // another instance did what was requested
+          return List.of(); // another instance did what was requested
         }
       }
     }
@@ -168,9 +177,9 @@ record KeyRequests(
    * request has still succeeded, and each refresh tries again.
    *
    * @param promotes whether to replace the compromised active key immediately
-   * @return the note of the request, with the risk and the open steps
+   * @return the risks of the request, and the open steps
    */
-  Optional<String> completeEmergency(boolean promotes, Optional<String> note) {
+  List<Text> completeEmergency(boolean promotes, List<Text> risks) {
     List<String> notes = new ArrayList<>();
     try {
       supply(promotes);
@@ -184,8 +193,8 @@ record KeyRequests(
       notes.add(0, PromotionRule.RISK);
     }
     return Stream.concat(
-            note.stream(), notes.stream().map(it -> "Keyset %s: %s".formatted(name(), it)))
-        .reduce((first, second) -> first + ". " + second);
+            risks.stream(), notes.stream().map(Text::valueOf).map(Subject.keyset(name())::before))
+        .toList();
   }
 
   private void supply(boolean promotes) {
@@ -215,47 +224,41 @@ record KeyRequests(
         .orElse("");
   }
 
-  /** Returns the warning for an operator who ends the use of a key that others may still need. */
-  private Optional<String> risk(KeyAction action, @Nullable Long key, RotationPlanner planner) {
-    if (key == null || (action != KeyAction.DISABLE && action != KeyAction.SCHEDULE_DESTROY)) {
-      return Optional.empty();
-    }
-    return Stream.concat(otherUses(key).stream(), lateWrites(key, planner).stream())
-        .reduce((first, second) -> first + ". " + second);
+  /** Returns the warnings for an operator who ends the use of a key that others may still need. */
+  private Stream<Text> risks(KeyAction action, @Nullable Long key, RotationPlanner planner) {
+    return key == null || !ENDS_USE.contains(action)
+        ? Stream.empty()
+        : Stream.concat(otherUses(key).stream(), lateWrites(key, planner).stream());
   }
 
-  private Optional<String> lateWrites(long key, RotationPlanner planner) {
+  private Optional<Text> lateWrites(long key, RotationPlanner planner) {
     return planner
         .unnoticedReplacement(key)
         .map(
             replaced ->
-                ("Keyset %s: key %s was active until %s. An instance that has not"
-                        + " refreshed since then still encrypts or signs with that key. Such data"
-                        + " is not usable until you undo this action")
-                    .formatted(name(), key, replaced.truncatedTo(ChronoUnit.SECONDS)));
+                Text.of(
+                    "%s was active until %s. An instance that has not refreshed since then still encrypts or signs with that key. Such data is not usable until you undo this action",
+                    Text.key(key),
+                    Text.detail(replaced.truncatedTo(ChronoUnit.SECONDS).toString(), "recently")));
   }
 
-  private Optional<String> otherUses(long key) {
+  private Optional<Text> otherUses(long key) {
     boolean counted = data.isCounted();
     if (counted && uses.isKnownToBeUnused(key)) {
       return Optional.empty();
     }
-    String found =
+    Text found =
         counted
-            ? "no references to key %s were found, but".formatted(key)
-            : "references to key %s are not counted, and".formatted(key);
-    return Optional.of(
-        "Keyset %s: %s other instances may use it; %s".formatted(name(), found, uses.text(key)));
+            ? Text.of("no references to %s were found, but", Text.key(key))
+            : Text.of("references to %s are not counted, and", Text.key(key));
+    return Optional.of(Text.of("%s other instances may use it; %s", found, uses.text(key)));
   }
 
   /** Returns the warning for a rotation that is stored, but that needs more than time. */
-  private Optional<String> heldBack(KeyAction action) {
+  private Optional<Text> heldBack(KeyAction action) {
     return data.obstacleToStep()
         .filter(it -> action == KeyAction.ROTATE)
-        .map(
-            it ->
-                "Keyset %s: the rotation is held back: %s. %s"
-                    .formatted(name(), it.reason(), it.fix()));
+        .map(it -> Text.of("the rotation is held back: %s. %s", it.reason(), it.fix()));
   }
 
   private String name() {

@@ -8,6 +8,7 @@ import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.ErasureStep;
@@ -492,14 +493,20 @@ public final class KeysetOwner implements Rotator {
    */
   public Optional<String> perform(
       KeyAction action, @Nullable Long key, boolean force, String by, @Nullable Long rate) {
+    return Text.join(". ", request(action, key, force, by, rate));
+  }
+
+  /** Performs what an operator requests, and returns each of its risks with its details. */
+  public List<Text> request(
+      KeyAction action, @Nullable Long key, boolean force, String by, @Nullable Long rate) {
     if (action == KeyAction.COUNT) {
       data.countAll(); // without the lock, since it may take long
-      return Optional.empty();
+      return List.of();
     }
     Inquiry inquiry = requests.prepare(action, key, force);
     synchronized (this) {
       try {
-        Optional<String> note = Optional.empty();
+        List<Text> note = List.of();
         switch (action) {
           case FORGET -> forget(null, by);
           case REENCRYPT -> {
@@ -508,10 +515,10 @@ public final class KeysetOwner implements Rotator {
           }
           case DECRYPT -> {
             keyset.follow();
-            note = Optional.of(data.decrypt(force, by, rate));
+            note = List.of(Text.valueOf(data.decrypt(force, by, rate)));
           }
           case RESTORE -> {
-            note = restorer.restore(force);
+            note = restorer.restore(force).stream().map(Text::valueOf).toList();
             events.succeeded(); // DO NOT RESTART no longer holds
             data.restoreNames();
             followBackups();
@@ -568,7 +575,7 @@ public final class KeysetOwner implements Rotator {
     rewrapper.checkIfWriteWasRefused();
   }
 
-  private Optional<String> change(
+  private List<Text> change(
       KeyAction action, @Nullable Long key, boolean force, String by, Inquiry inquiry) {
     keyset.followProved();
     besideRequest(publicHalf::follow);
@@ -585,7 +592,7 @@ public final class KeysetOwner implements Rotator {
       }
     }
     long active = keyset.metadata().active().id();
-    Optional<String> note = requests.perform(action, key, force, by, inquiry);
+    List<Text> note = requests.perform(action, key, force, by, inquiry);
     if (mayPromote && remoteKeys.isEmergency()) {
       besideRequest(publicHalf::follow);
       checkKms(force);

@@ -9,6 +9,7 @@ import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyUsage;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +47,22 @@ public final class KeysetProblems {
    * @param ofData the problems that {@link KeysetStatus#dataProblems()} has as text
    */
   public static List<Problem> of(KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData) {
-    return of(keyset, ofKeys, ofData, Replacement.UNHINDERED);
+    return of(keyset, ofKeys, ofData, Replacement.UNHINDERED, Text::valueOf);
   }
 
-  /** Lists the problems of a keyset whose rotation may have an obstacle, such as a unique index. */
+  /**
+   * Lists the problems of a keyset whose rotation may have an obstacle, such as a unique index.
+   *
+   * @param reasons finds the text, with its details, for the reason of an open destruction
+   */
   static List<Problem> of(
-      KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData, Replacement replacement) {
-    List<Problem> problems = new ArrayList<>(ofKeys);
+      KeysetStatus keyset,
+      List<Problem> ofKeys,
+      List<Problem> ofData,
+      Replacement replacement,
+      Function<String, Text> reasons) {
+    List<Problem> problems = new ArrayList<>();
+    ofKeys.forEach(it -> problems.add(withPathsAsDetails(it, keyset.id())));
     Stream.of(
             stale(keyset, ofKeys),
             compromised(keyset, replacement, ofKeys),
@@ -63,9 +74,21 @@ public final class KeysetProblems {
     Map<OpenDestruction, List<Long>> waiting = new LinkedHashMap<>();
     new TreeMap<>(keyset.openDestructions())
         .forEach((key, open) -> waiting.computeIfAbsent(open, it -> new ArrayList<>()).add(key));
-    waiting.forEach((open, keys) -> problems.add(waiting(keys, open, keyset)));
+    waiting.forEach(
+        (open, keys) -> problems.add(waiting(keys, open, reasons.apply(open.reason()), keyset)));
     Subject subject = Subject.keyset(keyset.id().name());
     return problems.stream().map(each -> each.about(subject)).toList();
+  }
+
+  /** A store or KMS names the keyset in its paths, even if all keysets fail for one reason. */
+  private static Problem withPathsAsDetails(Problem problem, KeysetId id) {
+    return problem.kind().equals(REFRESH_FAILED)
+        ? problem.withFinding(
+            problem
+                .finding()
+                .withDetail(id.owner() + "/" + id.name(), id.owner() + "/KEYSET")
+                .withDetail(id.owner() + "." + id.name(), id.owner() + ".KEYSET"))
+        : problem;
   }
 
   /** Joins problems into the text of {@link KeysetStatus#problem()}. */
@@ -153,7 +176,7 @@ public final class KeysetProblems {
         .map(
             key ->
                 COMPROMISED
-                    .of("the active key %s is compromised", key.id())
+                    .of("the active %s is compromised", Text.detail("key " + key.id(), "key"))
                     .with(replacement.remedy(keyset, isFailing)));
   }
 
@@ -170,8 +193,8 @@ public final class KeysetProblems {
     return Optional.of(
         USAGE_LIMIT
             .of(
-                "key %s is past its usage limit (max-operations is %s) and still active",
-                key, limit)
+                "%s is past its usage limit (max-operations is %s) and still active",
+                Text.key(key), limit)
             .with(replacement.forced(keyset)));
   }
 
@@ -199,10 +222,11 @@ public final class KeysetProblems {
                     "This KMS then refuses earlier copies of the keyset. Files of the action 'backup' still open."));
   }
 
-  private static Problem waiting(List<Long> keys, OpenDestruction open, KeysetStatus keyset) {
+  private static Problem waiting(
+      List<Long> keys, OpenDestruction open, Text reason, KeysetStatus keyset) {
     return DESTRUCTION
         .unlessWarnedBy(open.fix())
-        .of("the destruction of %s is waiting: %s", Text.keys(keys), open.reason())
+        .of("the destruction of %s is waiting: %s", Text.detail(Text.keys(keys), "keys"), reason)
         .with(KeyDestroyer.remedy(keys.get(0), open, keyset.metadata()));
   }
 }

@@ -83,7 +83,8 @@ record KeysetReport(
             data.rotatesInSteps(),
             data.rotatesInSteps() && steps.attention().isPresent(),
             data.runs().isAutomatic(),
-            data.runs().state().isPaused()));
+            data.runs().state().isPaused()),
+        destroyer::reason);
   }
 
   /** A backup reads the store, so it does not help while the keyset is frozen. */

@@ -78,7 +78,9 @@ record Replacement(
         Text.of(
             "Latchkey replaces it %s%s.",
             promotes ? Text.of("at %s", at) : "once every instance knows the next key",
-            runFollows && !isPaused ? ", and then re-encrypts " + rows(keyset) : ""));
+            runFollows && !isPaused
+                ? Text.of(", and then re-encrypts %s", Text.detail(rows(keyset), "its data"))
+                : ""));
   }
 
   /** The columns of a table share their rows, so only a single column has a count of rows. */

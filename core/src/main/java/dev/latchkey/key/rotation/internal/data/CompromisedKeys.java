@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CompromisedKeys {
 
-  private static final ProblemKind DATA = ProblemKind.critical("compromised-data");
+  /** What a team does before it schedules the destruction of a compromised encryption key. */
+  public static final String BEFORE_SCHEDULING =
+      "First move any data that your own code encrypts to the active key, dump the database, and run the drill with that dump.";
 
   private static final ProblemKind KEPT = ProblemKind.warning("compromised-key-kept");
 
@@ -61,8 +63,8 @@ public final class CompromisedKeys {
     // counts come and go during a run, and the log would repeat a finding that has them
     List<KeyMetadata> onceActive = used.stream().filter(key -> !KeyLife.wasOnlySpare(key)).toList();
     ProblemKind.Finding found =
-        DATA.of(
-            "data %s the compromised %s",
+        ProblemKind.COMPROMISED_DATA.of(
+            "data %s %s",
             data.isReencrypted() ? "may still use" : "still uses",
             names(onceActive.isEmpty() ? used : onceActive));
     String what =
@@ -82,18 +84,23 @@ public final class CompromisedKeys {
             && data.status().stream()
                 .noneMatch(it -> it.reencryptable() && rows.containsKey(it.name()));
     if (!data.isReencrypted() || needsOwnCode) {
-      return ending(used, found.act("Re-encrypt %s with your own code first.", what));
+      return ending(
+          used,
+          found.act(
+              "Re-encrypt %s with your own code first. Then dump the database, and run the drill with that dump, before you schedule the destruction.",
+              what));
     }
+    Text toMove = Text.detail(what, "the data");
     RunState state = data.runs().state();
     if (state.proceeds() && state.awaitsInstance()) {
       return found.with(Remedy.act(RunState.NO_WORKER)).send(state.resumption());
     }
     return state.proceeds()
-        ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", what)
+        ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", toMove)
         : found
             .act(
                 "%s %s to the active key.",
-                hasFailures ? "Repair the rows that failed, then move" : "Move", what)
+                hasFailures ? "Repair the rows that failed, then move" : "Move", toMove)
             .send(Request.reencrypt());
   }
 
@@ -125,15 +132,15 @@ public final class CompromisedKeys {
   }
 
   private static Problem kept(List<KeyMetadata> keys, boolean isUnused) {
-    ProblemKind.Finding found =
-        KEPT.of("the compromised %s can still be used to read or forge data", names(keys));
+    ProblemKind.Finding found = KEPT.of("%s can still be used to read or forge data", names(keys));
     return ending(
         keys,
         isUnused
             ? found.act(
-                "Schedule the destruction, which first checks that no counted data is left.")
+                "%s Schedule the destruction only afterwards. It checks that no counted data is left.",
+                BEFORE_SCHEDULING)
             : found.act(
-                "Re-encrypt the data, if you have not done so. Then schedule the destruction."));
+                "Re-encrypt the data, if you have not done so, including any that your own code encrypts. Dump the database, and run the drill with that dump. Then schedule the destruction."));
   }
 
   private static Problem ending(List<KeyMetadata> keys, Problem problem) {
@@ -143,7 +150,9 @@ public final class CompromisedKeys {
     return problem;
   }
 
-  private static String names(List<KeyMetadata> keys) {
-    return Text.keys(keys.stream().map(KeyMetadata::id).toList());
+  private static Text names(List<KeyMetadata> keys) {
+    return Text.detail(
+        "the compromised " + Text.keys(keys.stream().map(KeyMetadata::id).toList()),
+        "compromised keys");
   }
 }

@@ -482,8 +482,8 @@ public final class KeysetData implements DataReencryption.Keyset {
             key ->
                 KEY_RESTORED
                     .of(
-                        "key %s was destroyed and has been restored, and Latchkey counts no data for it",
-                        key)
+                        "%s was destroyed and has been restored, and Latchkey counts no data for it",
+                        Text.key(key))
                     .act(
                         "Restart the instances that show it as DESTROYED, replace the data that was encrypted or signed with it, then destroy it.")
                     .send(Request.destroy(key)))

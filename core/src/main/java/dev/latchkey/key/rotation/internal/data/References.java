@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -219,8 +220,8 @@ final class References {
       String data, long key, ReferenceSource source, SharedCount.@Nullable Row row) {
     Block block =
         new Block(
-            "%s are still encrypted with key %s".formatted(data, key),
-            "Re-encrypt that data first.");
+            Text.of("%s are still encrypted with %s", data, Text.key(key)),
+            Remedy.act(Text.of("Re-encrypt that data first.")));
     return new Found(block, source, Validity.answered(clock.instant()), row);
   }
 

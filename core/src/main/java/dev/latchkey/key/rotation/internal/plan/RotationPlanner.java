@@ -10,6 +10,7 @@ import static dev.latchkey.key.KeyState.RETIRED;
 
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -484,7 +485,7 @@ public record RotationPlanner(
             .map(
                 need ->
                     new Block(
-                        need.reason(),
+                        need.finding(),
                         need.remedyAnd(
                             Text.of(
                                 "With %s, the key stops working anyway, and that data does not decrypt until you undo the action.",
@@ -526,9 +527,10 @@ public record RotationPlanner(
     return storeNow.isBefore(from)
         ? Step.refused(
             new Block(
-                "key %s has been scheduled for destruction since %s and can be destroyed from %s on"
-                    .formatted(key.id(), TimeText.of(require(key.since())), TimeText.of(from)),
-                "Wait. Until then \"cancel-destroy\" cancels the destruction.",
+                Text.of(
+                    "%s has been scheduled for destruction since %s and can be destroyed from %s on",
+                    Text.key(key.id()), TimeText.of(require(key.since())), TimeText.of(from)),
+                Remedy.act(Text.of("Wait. Until then \"cancel-destroy\" cancels the destruction.")),
                 from,
                 null))
         : Step.requested(editor -> {});

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.plan;
 
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.internal.KeysetEditor;
@@ -64,13 +65,21 @@ public record Step(
   /**
    * What prevents a step.
    *
+   * @param finding the reason, with its details
    * @param remedy what an operator can do
    * @param until when it ends, by the store's clock; null if it does not
    * @param risk what can happen if force overrides it; null if data could be lost, so that force
    *     does not
    */
-  public record Block(
-      String reason, Remedy remedy, @Nullable Instant until, @Nullable String risk) {
+  public record Block(Text finding, Remedy remedy, @Nullable Instant until, @Nullable String risk) {
+
+    public Block(String reason, Remedy remedy, @Nullable Instant until, @Nullable String risk) {
+      this(Text.valueOf(reason), remedy, until, risk);
+    }
+
+    public Block(Text finding, Remedy remedy) {
+      this(finding, remedy, null, null);
+    }
 
     public Block(String reason, Text fix, @Nullable Instant until, @Nullable String risk) {
       this(reason, Remedy.act(fix), until, risk);
@@ -82,6 +91,10 @@ public record Step(
 
     public Block(String reason, Remedy remedy) {
       this(reason, remedy, null, null);
+    }
+
+    public String reason() {
+      return finding.toString();
     }
 
     /** The remedy as the endpoint shows it. */
@@ -106,10 +119,9 @@ public record Step(
 
     /** The response to a request that it prevents. */
     public RotationRefusedException refusal(KeysetId keyset) {
-      return remedy.failure(
-          fix ->
-              new RotationRefusedException(
-                  "Keyset %s: %s".formatted(keyset.name(), reason), fix, until));
+      Text message = Subject.keyset(keyset.name()).before(finding);
+      return message.attachTo(
+          remedy.failure(fix -> new RotationRefusedException(message.toString(), fix, until)));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -75,8 +76,8 @@ final class DestroyVersions implements OperatorStep {
   }
 
   @Override
-  public String requirement() {
-    return "older versions of %s must be destroyed".formatted(location());
+  public Text requirement() {
+    return Text.of("older versions of %s must be destroyed", Text.detail(location(), "the keyset"));
   }
 
   String evidence() {

@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.document.OperatorNeededException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ interface OperatorStep {
   String command();
 
   /** What is required, for messages. */
-  String requirement();
+  Text requirement();
 
   /**
    * Performs the steps that are not done yet, in order.
@@ -39,9 +40,14 @@ interface OperatorStep {
       }
     }
     if (!left.isEmpty()) {
-      throw new OperatorNeededException(
-          String.join("; ", left.stream().map(OperatorStep::requirement).toList()),
-          left.stream().map(OperatorStep::command).toList());
+      Text all =
+          left.stream()
+              .map(OperatorStep::requirement)
+              .reduce((first, next) -> Text.of("%s; %s", first, next))
+              .orElseThrow();
+      throw all.attachTo(
+          new OperatorNeededException(
+              all.toString(), left.stream().map(OperatorStep::command).toList()));
     }
   }
 }

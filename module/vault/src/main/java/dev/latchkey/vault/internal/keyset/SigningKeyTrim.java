@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.OperatorNeededException;
@@ -37,22 +38,25 @@ record SigningKeyTrim(TransitSigningKey key) {
   private List<Change> steps(int first, SigningKeyVersions before) {
     TransitVersions versions = new TransitVersions(key.connection(), key.path());
     int minimum = Math.max(first, before.firstEnabled());
+    Text path = Text.detail(key.path(), "the signing key");
     return List.of(
         new Change(
             () -> key.read().latest() >= first,
             versions::rotate,
             versions.commandToRotate(),
-            "%s must have a version %s".formatted(key.path(), first)),
+            Text.of("%s must have a %s", path, Text.detail("version " + first, "newer version"))),
         new Change(
             () -> isRaised(key.read(), first),
             () -> versions.raiseMinimum(minimum),
             versions.commandToRaiseMinimum(minimum),
-            "the minimum version of %s must be %s".formatted(key.path(), minimum)),
+            Text.of(
+                "the minimum version of %s must be %s",
+                path, Text.detail(Integer.toString(minimum), "raised"))),
         new Change(
             () -> key.read().firstAvailable() >= first,
             () -> versions.trim(first),
             versions.command("/trim min_available_version=" + first),
-            "%s must be trimmed to version %s".formatted(key.path(), first)));
+            Text.of("%s must be trimmed%s", path, Text.detail(" to version " + first, ""))));
   }
 
   private static boolean isRaised(SigningKeyVersions versions, int first) {
@@ -96,7 +100,7 @@ record SigningKeyTrim(TransitSigningKey key) {
   }
 
   private record Change(
-      BooleanSupplier check, BooleanSupplier change, String command, String requirement)
+      BooleanSupplier check, BooleanSupplier change, String command, Text requirement)
       implements OperatorStep {
 
     @Override

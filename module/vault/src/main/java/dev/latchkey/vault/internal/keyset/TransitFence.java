@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
@@ -38,10 +39,12 @@ final class TransitFence {
     TransitVersions versions = versions(keyset);
     if (newestVersion(key) <= stored) {
       if (!versions.rotate()) {
-        throw new OperatorNeededException(
-            "The Transit key %s needs a new version to encrypt the document without the destroyed key"
-                .formatted(key),
-            List.of(versions.commandToRotate()));
+        Text need =
+            Text.of(
+                "The %s needs a new version to encrypt the document without the destroyed key",
+                Text.detail("Transit key " + key, "Transit key"));
+        throw need.attachTo(
+            new OperatorNeededException(need.toString(), List.of(versions.commandToRotate())));
       }
       if (newestVersion(key) <= stored) {
         throw new StoreUnavailableException(
@@ -168,8 +171,11 @@ final class TransitFence {
     }
 
     @Override
-    public String requirement() {
-      return "%s must reject versions before %s".formatted(versions.path(), first);
+    public Text requirement() {
+      return Text.of(
+          "%s must reject %s",
+          Text.detail(versions.path(), "the Transit key"),
+          Text.detail("versions before " + first, "older versions"));
     }
   }
 }

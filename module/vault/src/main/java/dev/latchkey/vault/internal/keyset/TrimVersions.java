@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.internal.problem.Text;
 import java.util.OptionalInt;
 
 /** Permanently removes older versions of a Transit key. */
@@ -37,13 +38,17 @@ final class TrimVersions implements OperatorStep {
   }
 
   @Override
-  public String requirement() {
-    String trim = "%s must be trimmed to version %s".formatted(versions.path(), first);
+  public Text requirement() {
+    Text trim =
+        Text.of(
+            "%s must be trimmed%s",
+            Text.detail(versions.path(), "the Transit key"),
+            Text.detail(" to version " + first, ""));
     return available.isPresent()
         ? trim
-        : trim
-            + ", which the token may not verify: add a line to its policy (%s), or confirm with \"force\": true (--latchkey.force=true)"
-                .formatted(versions.readRule());
+        : Text.of(
+            "%s, which the token may not verify: add a line to its policy (%s), or confirm with \"force\": true (--latchkey.force=true)",
+            trim, versions.readRule());
   }
 
   String evidence() {
