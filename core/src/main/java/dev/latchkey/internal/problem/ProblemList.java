@@ -20,15 +20,6 @@ public final class ProblemList {
 
   private static final ProblemKind CHECK_FAILED = ProblemKind.warning("check-failed");
 
-  /** A backup follows the problem that has caused the need for it, such as a compromise. */
-  private static final Comparator<Problem> URGENCY =
-      Comparator.comparing(ProblemList::rank)
-          .thenComparing(it -> !it.forbidsRestart())
-          .thenComparing(it -> !MissingKeys.areReportedBy(it))
-          .thenComparing(it -> !UnguardedRows.areReportedBy(it))
-          .thenComparing(it -> it.kind().asksForBackup())
-          .thenComparing(it -> it.remedy().waits());
-
   private final Set<ProblemSource> sources;
   private final UnaryOperator<Problem> wording;
   private final List<Consumer<List<Problem>>> listeners = new CopyOnWriteArrayList<>();
@@ -69,8 +60,22 @@ public final class ProblemList {
     List<Problem> all = sources.stream().flatMap(source -> problemsOf(source).stream()).toList();
     return Outages.merged(Repetitions.removedFrom(MissingKeys.beforeRuns(all))).stream()
         .map(wording)
-        .sorted(URGENCY)
+        .sorted(urgency(all.stream().anyMatch(it -> it.kind().equals(ProblemKind.NOT_BACKED_UP))))
         .toList();
+  }
+
+  /**
+   * A backup follows the problem that has caused the need for it, such as a compromise. It precedes
+   * the move of data to keys that no backup has.
+   */
+  private static Comparator<Problem> urgency(boolean lacksBackup) {
+    return Comparator.comparing(ProblemList::rank)
+        .thenComparing(it -> !it.forbidsRestart())
+        .thenComparing(it -> !MissingKeys.areReportedBy(it))
+        .thenComparing(it -> !UnguardedRows.areReportedBy(it))
+        .thenComparing(it -> lacksBackup && it.kind().equals(ProblemKind.COMPROMISED_DATA))
+        .thenComparing(it -> it.kind().asksForBackup())
+        .thenComparing(it -> it.remedy().waits());
   }
 
   /** The need to keep writes paused is only information, but precedes the warnings. */

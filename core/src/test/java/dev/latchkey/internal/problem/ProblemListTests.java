@@ -17,4 +17,17 @@ class ProblemListTests {
     assertThat(new ProblemList(List.of(source)).current())
         .containsExactly(critical, paused, warning);
   }
+
+  @Test
+  void asksForTheBackupAfterTheReplacementAndBeforeTheMoveOfData() {
+    Problem active = ProblemKind.critical("compromised-key-active").of("a").waitFor("Soon.");
+    Problem backup = ProblemKind.NOT_BACKED_UP.of("b").act("Back up.");
+    Problem data = ProblemKind.COMPROMISED_DATA.of("c").act("Move it.");
+
+    assertThat(
+            new ProblemList(List.<ProblemSource>of(() -> List.of(data, backup, active))).current())
+        .containsExactly(active, backup, data);
+    assertThat(new ProblemList(List.<ProblemSource>of(() -> List.of(active, data))).current())
+        .containsExactly(data, active);
+  }
 }
