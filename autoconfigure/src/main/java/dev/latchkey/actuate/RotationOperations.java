@@ -7,6 +7,7 @@ import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.DestructionProcedure;
+import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
@@ -35,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -113,14 +115,25 @@ public final class RotationOperations {
   }
 
   /**
-   * The open tasks that the page shows for a keyset, apart from those of its columns and its
-   * problems.
+   * Returns the entries for problems, and then those for the suggestions of some keysets.
+   *
+   * @param advised the names of the keysets whose suggestions to add
    */
+  public List<DigestEntry> digest(List<Problem> shown, Set<String> advised, PageText text) {
+    return new ProblemDigest(describe(shown, null).keysets(), text)
+        .entries(shown, advised, this::notes);
+  }
+
+  /**
+   * The open tasks of a keyset, apart from those of its columns and its problems.
+   *
+   * @deprecated use {@link #digest}
+   */
+  @Deprecated
   public List<String> tasks(String name, RotationDescriptor.Keyset keyset, PageText text) {
     List<String> offered =
         problems.peek().stream().flatMap(it -> it.remedy().commands().stream()).toList();
-    return new KeysetBox(name, keyset, notes(name), text)
-        .tasks()
+    return Suggestion.open(keyset, notes(name), text.now())
         .filter(each -> !offered.contains(text.commands().request(name, each.request())))
         .map(
             each ->
@@ -175,9 +188,14 @@ public final class RotationOperations {
    * @throws LatchkeyException if the action is refused, or fails
    */
   public @Nullable Object perform(ActionRequest request) {
+    return perform(request, risks -> {});
+  }
+
+  /** Performs an action, and passes on the risks for a keyset one by one, with their details. */
+  public @Nullable Object perform(ActionRequest request, Consumer<List<Text>> onRisks) {
     String outcome = "refused";
     try {
-      Object performed = performUnrecorded(request);
+      Object performed = performUnrecorded(request, onRisks);
       outcome = performed == null ? "unknown name" : "performed";
       return performed;
     } finally {
@@ -185,7 +203,7 @@ public final class RotationOperations {
     }
   }
 
-  private @Nullable Object performUnrecorded(ActionRequest request) {
+  private @Nullable Object performUnrecorded(ActionRequest request, Consumer<List<Text>> onRisks) {
     String name = request.name();
     String action = request.action();
     String data = request.data();
@@ -206,27 +224,31 @@ public final class RotationOperations {
     KeyAction known = request.keyAction();
     Long keyId = request.keyId();
     KeysetMetadata before = rotator.status().metadata();
-    Optional<String> risk;
+    List<Text> risks;
     String limit = "";
     if (rotator instanceof KeysetOwner owner) {
-      risk =
+      risks =
           data != null
               ? forget(owner, data, request.by())
-              : owner.perform(known, keyId, request.force(), request.by(), rate);
+              : owner.request(known, keyId, request.force(), request.by(), rate);
       limit = request.startsRun() ? RunText.rate(owner.data().runs().state()) : "";
     } else {
-      risk = rotator.perform(known, keyId, request.force(), request.by());
+      risks =
+          rotator.perform(known, keyId, request.force(), request.by()).stream()
+              .map(Text::valueOf)
+              .toList();
     }
     KeysetStatus status = rotator.status();
     RunState run =
         rotator instanceof KeysetOwner owner ? owner.data().runs().state() : RunState.NONE;
     if (known == KeyAction.COMPROMISE) {
-      risk = CompromiseRisks.of(status, risk);
+      risks = CompromiseRisks.of(status, risks);
     }
+    onRisks.accept(risks);
     return new RotationDescriptor.Performed(
         known.text(),
         RotationDescriptor.Keyset.of(status),
-        risk.orElse(null),
+        Text.join(". ", risks).orElse(null),
         known == KeyAction.DECRYPT && rotator instanceof KeysetOwner owner
             ? Outcome.decrypting(name, owner.data().plainForm())
             : Outcome.of(known, keyId != null ? keyId.toString() : data, before, status, run)
@@ -252,12 +274,12 @@ public final class RotationOperations {
         RunText.paused(pause, status, owner.data().runs().state()));
   }
 
-  private static Optional<String> forget(KeysetOwner rotator, String data, String by) {
+  private static List<Text> forget(KeysetOwner rotator, String data, String by) {
     rotator.forget(data, by);
-    return Optional.of(
-        ("Keyset %s: keys can now be destroyed without a count of %s. If that data is"
-                + " still encrypted with a key, it is lost when the key is destroyed")
-            .formatted(rotator.name(), data));
+    return List.of(
+        Text.of(
+            "Keyset %s: keys can now be destroyed without a count of %s. If that data is still encrypted with a key, it is lost when the key is destroyed",
+            rotator.name(), data));
   }
 
   private SecretDescriptor.@Nullable Performed performOnSecret(

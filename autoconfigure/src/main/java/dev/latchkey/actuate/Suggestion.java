@@ -1,14 +1,23 @@
 package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.internal.text.DigestEntry;
+import dev.latchkey.actuate.internal.text.DigestEntry.Level;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Severity;
+import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
+import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Instant;
 import java.util.List;
@@ -20,8 +29,9 @@ import java.util.stream.Stream;
  * An action that is to be done now.
  *
  * @param effect what it does, in whole sentences
+ * @param level whether it is optional, or the next step after a compromise
  */
-record Suggestion(Request request, String title, String effect) {
+record Suggestion(Request request, Text title, String effect, Level level) {
 
   static final Suggestion READ_SECRET =
       new Suggestion(Request.rotate(), "Read it now", "A leased secret gets a new lease.");
@@ -44,6 +54,36 @@ record Suggestion(Request request, String title, String effect) {
 
   private static final int MOST = 2;
 
+  private Suggestion(Request request, String title, String effect) {
+    this(request, Text.valueOf(title), effect, Level.OPTIONAL);
+  }
+
+  DigestEntry entry(String keyset) {
+    return new DigestEntry(
+        level,
+        /* kind= */ null,
+        List.of(Subject.keyset(keyset)),
+        title,
+        Remedy.act(Text.valueOf(effect)).send(request.to(keyset)),
+        List.of(),
+        /* sharesNext= */ false);
+  }
+
+  /** Returns whether no problem of the keyset comes first, or has the same request. */
+  boolean isShownBeside(List<Problem> problems, String keyset) {
+    return problems.stream()
+        .noneMatch(
+            it ->
+                (keyset.equals(it.name()) && waitsFor(it))
+                    || DigestEntry.of(it).remedy().allRequests().contains(request.to(keyset)));
+  }
+
+  private boolean waitsFor(Problem problem) {
+    return level == Level.NEXT
+        ? problem.severity() == Severity.CRITICAL && !problem.kind().asksForBackup()
+        : problem.severity() != Severity.INFO;
+  }
+
   Markup draw(String name, PageText text) {
     return Markup.of(
         "<li class=\"action\"><b>%s.</b> %s<br>%s</li>\n",
@@ -57,6 +97,18 @@ record Suggestion(Request request, String title, String effect) {
         title, effect, text.request(name, request));
   }
 
+  /** Returns the open tasks of a keyset that neither a run nor the step of a column covers. */
+  static Stream<Suggestion> open(Keyset keyset, KeysetNotes notes, Instant now) {
+    boolean columnsAdvise =
+        keyset.data().stream()
+            .filter(Data::acceptsPlaintext)
+            .allMatch(
+                data -> notes.columns().stream().anyMatch(it -> it.data().equals(data.name())));
+    return of(keyset, notes.run(), now).stream()
+        .filter(each -> !(notes.run().proceeds() && each.request().equals(Request.reencrypt())))
+        .filter(each -> !(columnsAdvise && each.equals(ENCRYPT_ROWS)));
+  }
+
   /** The open tasks of a keyset. Nothing while it cannot be changed. */
   static List<Suggestion> of(Keyset keyset, RunState state, Instant now) {
     Reencryption run = keyset.reencryption();
@@ -67,10 +119,12 @@ record Suggestion(Request request, String title, String effect) {
         || keys(keyset, KeyState.ACTIVE).anyMatch(RotationDescriptor.Key::compromised)) {
       return List.of();
     }
-    return Stream.of(erasure(keyset, now), reencryption(keyset), destruction(keyset))
-        .flatMap(Optional::stream)
-        .limit(MOST)
-        .toList();
+    Stream<Suggestion> optional =
+        Stream.of(
+                erasures(keyset, now, false).findFirst(), reencryption(keyset), destruction(keyset))
+            .flatMap(Optional::stream)
+            .limit(MOST);
+    return Stream.concat(erasures(keyset, now, true), optional).toList();
   }
 
   /** Whether the number of a key's rows is unknown on this instance. */
@@ -100,21 +154,24 @@ record Suggestion(Request request, String title, String effect) {
   }
 
   /**
-   * Suggests destroying a key whose waiting time is over. With {@code destroy-after}, Latchkey
-   * takes this step on its own.
+   * Suggests destroying keys whose waiting time is over. With {@code destroy-after}, Latchkey takes
+   * this step on its own.
    */
-  private static Optional<Suggestion> erasure(Keyset keyset, Instant now) {
+  private static Stream<Suggestion> erasures(Keyset keyset, Instant now, boolean compromised) {
     return keys(keyset, KeyState.DESTROY_SCHEDULED)
-        .filter(key -> key.destruction() == null)
+        .filter(key -> key.compromised() == compromised && key.destruction() == null)
         .filter(key -> keyset.policy() != null && keyset.policy().destroyAfter() == null)
         .filter(key -> key.destroyableFrom() != null && !now.isBefore(key.destroyableFrom()))
-        .findFirst()
         .map(
             key ->
                 new Suggestion(
                     Request.destroy(key.id()),
-                    "Destroy key " + key.id(),
-                    "Its waiting time is over. You can still keep the key with the action \"cancel-destroy\". Destroying it cannot be undone."));
+                    compromised
+                        ? Text.of(
+                            "Destroy the compromised %s", Text.detail("key " + key.id(), "keys"))
+                        : Text.of("Destroy %s", Text.detail("key " + key.id(), "a scheduled key")),
+                    "The waiting time is over. If data still needs a key, keep that key with the action \"cancel-destroy\".",
+                    compromised ? Level.NEXT : Level.OPTIONAL));
   }
 
   /**
@@ -130,8 +187,12 @@ record Suggestion(Request request, String title, String effect) {
             key ->
                 new Suggestion(
                     Request.scheduleDestroy(key.id()),
-                    "Schedule key %s for destruction".formatted(key.id()),
-                    "Latchkey counts its rows again first. Backups may still need the key. You can cancel until it is destroyed."));
+                    Text.of(
+                        "Schedule %s for destruction",
+                        Text.detail("key " + key.id(), "an unused key")),
+                    (key.compromised() ? CompromisedKeys.BEFORE_SCHEDULING + " " : "")
+                        + "Latchkey counts the key's rows again first. You can cancel until the key is destroyed.",
+                    Level.OPTIONAL));
   }
 
   /** A run cannot move data that is only counted, and a key that was never active has no rows. */

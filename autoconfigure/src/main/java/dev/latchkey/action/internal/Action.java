@@ -311,7 +311,7 @@ final class Action {
       case DESTROY -> end.destroy();
       default -> throw new IllegalArgumentException(request.action());
     }
-    return batch.report(openProblems(), digest()::lines);
+    return batch.report(openProblems(), statusText()::lines);
   }
 
   private Report act(ActionRequest request) throws InterruptedException {
@@ -457,12 +457,8 @@ final class Action {
   }
 
   private StatusText statusText() {
-    return new StatusText(operations, pageText(), digest());
-  }
-
-  private ProblemDigest digest() {
     String vault = context.getEnvironment().getProperty("latchkey.vault.uri", "your address");
-    return new ProblemDigest(rotation.keysets(), commands, vault, clock().instant());
+    return new StatusText(operations, pageText(), vault);
   }
 
   private PageText pageText() {

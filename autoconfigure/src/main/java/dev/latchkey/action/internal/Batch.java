@@ -1,5 +1,6 @@
 package dev.latchkey.action.internal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
@@ -9,10 +10,10 @@ import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.backup.internal.OtherKeysets;
-import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Severity;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
@@ -28,8 +29,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +69,7 @@ final class Batch {
   private final List<String> lastNotes = new ArrayList<>();
   private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
   private final Set<String> unreplaced = new HashSet<>();
+  private final Set<String> later = new TreeSet<>();
   private boolean mayLeaveKeysetsOut;
 
   /**
@@ -74,18 +78,33 @@ final class Batch {
    * @param shared the message for several items with this result, which their names follow
    */
   record Result(
-      String keyset, @Nullable String key, String message, String shared, @Nullable String risk) {}
+      String keyset, @Nullable String key, String message, String shared, List<Text> risks) {
 
-  /** An unfinished item, and the command that continues it. */
+    Result(String keyset, String message, String shared) {
+      this(keyset, null, message, shared, List.of());
+    }
+  }
+
+  /**
+   * An unfinished item, and the command that continues it.
+   *
+   * @param why the reason, with its details
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Left(String keyset, @Nullable String key, String reason, String command) {}
+  record Left(
+      String keyset, @Nullable String key, String reason, String command, @JsonIgnore Text why) {
+
+    Left(String keyset, @Nullable String key, String reason, String command) {
+      this(keyset, key, reason, command, Text.valueOf(reason));
+    }
+  }
 
   record Body(Map<String, Performed> keysets, List<Left> left, List<String> notes) {}
 
   /** What completes an item after its request. */
   @FunctionalInterface
   interface Sequel {
-    void follow(Performed performed) throws InterruptedException;
+    void follow(Performed performed, List<Text> risks) throws InterruptedException;
   }
 
   Batch(ActionRequest request, ConfigurableApplicationContext context) {
@@ -151,7 +170,9 @@ final class Batch {
   void perform(String keyset, @Nullable String key, Sequel sequel) throws InterruptedException {
     announce(keyset);
     try {
-      sequel.follow((Performed) Objects.requireNonNull(operations.perform(request(keyset, key))));
+      List<Text> risks = new ArrayList<>();
+      Object performed = operations.perform(request(keyset, key), risks::addAll);
+      sequel.follow((Performed) Objects.requireNonNull(performed), risks);
     } catch (RuntimeException ex) {
       failed(keyset, key, ex);
     }
@@ -189,8 +210,8 @@ final class Batch {
     String again = command(request.action(), keyset, key);
     if (failure instanceof LatchkeyException ex) {
       logger.warn("Keyset {} is left: {}", keyset, ex.getMessage()); // others may take hours
-      String reason = "%s. %s".formatted(ex.getMessage(), commands.advice(keyset, Remedy.of(ex)));
-      leave(ExitCode.of(ex), new Left(keyset, key, reason, again));
+      Text why = Text.of("%s. %s", Text.messageOf(ex), commands.advice(keyset, Remedy.of(ex)));
+      leave(ExitCode.of(ex), new Left(keyset, key, why.toString(), again, why));
     } else { // the message of another library can contain a secret
       String reason = "The action failed with %s.".formatted(failure.getClass().getName());
       leave(ExitCode.FAILED, new Left(keyset, key, reason, again));
@@ -198,8 +219,10 @@ final class Batch {
   }
 
   /** Reports on a keyset, without an effect on the exit code. */
-  void say(String keyset, @Nullable String message, @Nullable String risk) {
-    say(new Result(keyset, null, String.valueOf(message), String.valueOf(message), risk));
+  void say(String keyset, String message, @Nullable String risk) {
+    say(
+        new Result(
+            keyset, null, message, message, Stream.ofNullable(risk).map(Text::valueOf).toList()));
   }
 
   void say(Result result) {
@@ -232,15 +255,27 @@ final class Batch {
                 .orElseThrow());
     Remedy remedy = problem.remedy();
     unreplaced.add(name);
+    boolean isLater =
+        request.keyAction() == KeyAction.COMPROMISE
+            && remedy.allRequests().stream().anyMatch(it -> it.fields().containsKey("force"));
+    if (isLater) {
+      later.add(name);
+    }
     skip(
         name,
-        "%s. %s %s"
+        "%s. %s%s %s"
             .formatted(
                 StringUtils.capitalize(problem.finding().toString()),
+                isLater ? "Only in step 7 of the guide: " : "",
                 remedy.text(),
                 String.join(" ", remedy.risks()))
             .strip(),
         remedy.commands().stream().findFirst().orElse(command(Option.STATUS, name, null)));
+  }
+
+  /** Returns the left keysets whose keys the guide replaces only just before the re-encryption. */
+  Set<String> leftForLater() {
+    return later;
   }
 
   boolean hasLeftItems() {
@@ -252,13 +287,18 @@ final class Batch {
     notes.add(paragraph);
   }
 
-  /** Names the step that follows, and its command. */
-  void next(String step, String command) {
-    note(nextStep((left.isEmpty() ? "" : "Finish the items that are left. ") + step, command));
+  /** Says what follows, with the number of its step in the guide, and its command. */
+  void next(int step, String advice, String command) {
+    boolean isFinished = left.stream().allMatch(it -> later.contains(it.keyset()));
+    note(nextStep(step, (isFinished ? "" : "Finish the items that are left. ") + advice, command));
   }
 
-  static String nextStep(String step, String command) {
-    return "Next: %s\n%sRun: %s".formatted(step, INDENT, command);
+  static String nextStep(int step, String advice, String command) {
+    return "%s\n%sRun: %s".formatted(nextStep(step, advice), INDENT, command);
+  }
+
+  static String nextStep(int step, String advice) {
+    return "Next: %s See step %s of Latchkey's docs/operate/compromise.md.".formatted(advice, step);
   }
 
   /** The command for one keyset, or for all keysets if the name is empty. */
@@ -269,15 +309,8 @@ final class Batch {
   }
 
   static String command(JarCommands commands, String action, String keyset, @Nullable String key) {
-    return "%s %s=%s %s%s"
-        .formatted(
-            commands.launcher(),
-            Option.ACTION.flag(),
-            action,
-            keyset.isEmpty()
-                ? Option.ALL_KEYSETS.example()
-                : Shell.command("--latchkey.keyset=%s", keyset),
-            key == null ? "" : " %s=%s".formatted(Option.KEY.flag(), key));
+    return commands.command(action, keyset)
+        + (key == null ? "" : " %s=%s".formatted(Option.KEY.flag(), key));
   }
 
   /** The result of all items. Its exit code is theirs, or asks for attention if theirs differ. */
@@ -290,8 +323,9 @@ final class Batch {
                 new Performed(
                     request.action(),
                     (Keyset) Objects.requireNonNull(operations.named(name)),
-                    joined(own, Result::risk, ". "),
-                    joined(own, Result::message, " "))));
+                    Text.join(". ", own.stream().flatMap(it -> it.risks().stream()).toList())
+                        .orElse(null),
+                    own.stream().map(Result::message).collect(Collectors.joining(" ")))));
     List<Result> shown =
         results.values().stream().flatMap(List::stream).filter(it -> !isLeft(it)).toList();
     List<String> paragraphs = new ArrayList<>();
@@ -335,12 +369,5 @@ final class Batch {
     String kind = problem.kind().name();
     return !REPLACED.contains(kind)
         && !(kind.equals(STILL_ACTIVE) && unreplaced.contains(problem.name()));
-  }
-
-  private static @Nullable String joined(
-      List<Result> results, Function<Result, @Nullable String> part, String separator) {
-    String text =
-        results.stream().map(part).filter(Objects::nonNull).collect(Collectors.joining(separator));
-    return text.isEmpty() ? null : text;
   }
 }

@@ -4,6 +4,7 @@ import static dev.latchkey.action.internal.Batch.INDENT;
 
 import dev.latchkey.action.internal.Batch.Left;
 import dev.latchkey.action.internal.Batch.Result;
+import dev.latchkey.actuate.internal.text.Groups;
 import dev.latchkey.internal.problem.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -45,13 +45,12 @@ final class BatchText {
         : first.size() + (keysets.size() == 1 ? " in " : " each in ") + names;
   }
 
-  /** Each sentence of the risks once, after the names of the keysets that it concerns. */
+  /** Each risk once, after the names of the keysets that it concerns. */
   static String risks(List<Result> results) {
     Map<String, Set<String>> keysets = new LinkedHashMap<>();
     for (Result each : results) {
-      Stream.ofNullable(each.risk())
-          .flatMap(risk -> Stream.of(general(risk, each.keyset(), each.key()).split("[.;]( |$)")))
-          .map(StringUtils::capitalize)
+      each.risks().stream()
+          .map(it -> StringUtils.capitalize(it.general().toString()))
           .forEach(it -> keysets.computeIfAbsent(it, none -> new TreeSet<>()).add(each.keyset()));
     }
     List<String> lines = new ArrayList<>();
@@ -73,10 +72,9 @@ final class BatchText {
   static String left(List<Left> items, @Nullable String again) {
     List<String> lines = new ArrayList<>();
     List<Left> keys = items.stream().filter(it -> it.key() != null).toList();
-    for (List<Left> same : Groups.of(keys, it -> general(it.reason(), it.keyset(), it.key()))) {
+    for (List<Left> same : Groups.of(keys, it -> it.why().general().toString())) {
       Left first = same.get(0);
-      String reason =
-          same.size() == 1 ? first.reason() : general(first.reason(), first.keyset(), first.key());
+      String reason = Text.forAll(same.stream().map(Left::why).toList()).toString();
       List<List<Left>> byKeyset = List.copyOf(Groups.of(same, Left::keyset));
       lines.add(
           line(
@@ -106,11 +104,5 @@ final class BatchText {
   private static String line(String item, String reason) {
     return "Left: keyset %s: %s"
         .formatted(item, reason.strip().replaceAll("\\R+", "\n" + INDENT + "| "));
-  }
-
-  /** A text about an item, without the item's name. */
-  private static String general(String text, String keyset, @Nullable String key) {
-    String unnamed = text.replace("Keyset %s: ".formatted(keyset), "");
-    return key == null ? unnamed : unnamed.replaceAll("key " + key + "\\b", "the key");
   }
 }

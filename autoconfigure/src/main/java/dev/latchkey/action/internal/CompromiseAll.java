@@ -1,11 +1,11 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.backup.internal.BackupProperties;
 import dev.latchkey.backup.internal.ExposedSecrets;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Marks the keys of all owned keysets as compromised, and only then waits for any replacement. */
 record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock clock) {
 
-  private record Marked(KeysetOwner keyset, Performed performed, Instant due) {}
+  private record Marked(KeysetOwner keyset, List<Text> risks, Instant due) {}
 
   void perform() throws InterruptedException {
     requireNewMasterKey();
@@ -32,16 +32,16 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
       batch.perform(
           each.name(),
           null,
-          it ->
+          (performed, risks) ->
               marked.add(
                   new Marked(
                       each,
-                      it,
+                      risks,
                       Objects.requireNonNullElse(each.status().next().at(), Instant.MAX))));
     }
     marked.sort(Comparator.comparing(Marked::due));
     for (Marked each : marked) {
-      replace(each.keyset(), each.performed());
+      replace(each.keyset(), each.risks());
     }
     noteSecrets();
     if (!marked.isEmpty()) {
@@ -63,7 +63,7 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
     }
   }
 
-  private void replace(KeysetOwner keyset, Performed marked) throws InterruptedException {
+  private void replace(KeysetOwner keyset, List<Text> risks) throws InterruptedException {
     boolean hasTried =
         new ReplacementWatch(keyset, context.getBean(Backend.class).keysets(), clock)
             .attempt(batch.request().by());
@@ -78,7 +78,7 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
                 + (now.metadata().active().compromised()
                     ? "the old key is still active"
                     : "a new key is active"),
-            marked.risk()));
+            risks));
     if (hasTried ? now.metadata().active().compromised() : Action.keepsCompromisedKey(keyset)) {
       batch.skipUnreplaced(keyset);
     } else {
@@ -98,15 +98,21 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
 
   private void noteNextStep() {
     String first =
-        "Wait until the new keys are active, and make older copies of the keysets useless, as shown above. Then ";
+        "Wait until the new keys are active, and make older copies of the keysets useless, as shown above. Only then, in step 7, "
+            + (batch.leftForLater().isEmpty()
+                ? ""
+                : "replace the active key of %s, and "
+                    .formatted(String.join(", ", batch.leftForLater())));
     if (BackupProperties.recipient(context.getEnvironment()).isPresent()) {
       batch.next(
+          6,
           first
               + "back up the new keys. If the private key of your backups is compromised, replace that key pair first.",
           JarCommands.in(context.getEnvironment()).backup());
     } else {
       batch.next(
-          first + "back up the store, and re-encrypt the data.",
+          6,
+          first + "back up the store. Then re-encrypt the data.",
           batch.command(KeyAction.REENCRYPT.text(), "", null));
     }
   }

@@ -2,18 +2,19 @@ package dev.latchkey.action.internal;
 
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Schedules, cancels or performs the destruction of each compromised key. */
 record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
@@ -35,6 +36,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
         .ifPresent(
             from ->
                 batch.next(
+                    9,
                     "Dumps, other services and undeclared data may still need a scheduled key. In that case, run \"cancel-destroy\" with the same options. Otherwise, destroy the keys from %s on, which cannot be undone."
                         .formatted(TimeText.of(from, clock.instant())),
                     command(KeyAction.DESTROY)));
@@ -51,7 +53,8 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       perform(each, compromised(each, KeyState.DESTROY_SCHEDULED), "that is scheduled");
     }
     batch.next(
-        "Re-encrypt the data that needs a compromised key, and schedule the destruction again.",
+        7,
+        "Re-encrypt the data that needs a compromised key, including any that your own code encrypts. Dump the database, and run the drill with that dump. Then schedule the destruction again.",
         command(KeyAction.SCHEDULE_DESTROY));
   }
 
@@ -66,27 +69,29 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       }
     }
     if (batch.hasLeftItems()) {
-      batch.next("Repeat this command afterwards.", command(KeyAction.DESTROY));
+      batch.next(9, "Repeat this command afterwards.", command(KeyAction.DESTROY));
     } else if (batch.mayLeaveKeysetsOut()) {
       batch.note(
-          "Next: Destroy any compromised keys of the keysets below. Restart the instances afterwards, because their memory may still hold destroyed keys. Older backups hold those keys too.");
+          Batch.nextStep(
+              9,
+              "Destroy any compromised keys of the keysets below. Restart the instances afterwards, because their memory may still hold destroyed keys. Older backups hold those keys too, so write a new backup."));
     } else {
       batch.note(
-          "Next: Restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");
+          Batch.nextStep(
+              9,
+              "Restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too, so write a new backup."));
     }
   }
 
   private void leaveUnscheduled(KeysetOwner keyset) {
     batch.skip(
         keyset.name(),
-        "It has compromised keys that are not scheduled for destruction.%s"
-            .formatted(
-                uncounted
-                    .of(keyset)
-                    .map(
-                        " %s Move that data to the active key first, or it is lost with these keys."
-                            ::formatted)
-                    .orElse("")),
+        "It has compromised keys that are not scheduled for destruction."
+            + uncounted
+                .of(keyset)
+                .map(" %s Such data is lost with these keys."::formatted)
+                .orElse("")
+            + (UncountedData.onlySigns(keyset) ? "" : " " + CompromisedKeys.BEFORE_SCHEDULING),
         batch.command(KeyAction.SCHEDULE_DESTROY.text(), keyset.name(), Option.COMPROMISED));
   }
 
@@ -101,8 +106,8 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       batch.perform(
           name,
           key,
-          it -> {
-            say(name, key, String.valueOf(it.message()), it.risk());
+          (performed, risks) -> {
+            say(name, key, String.valueOf(performed.message()), risks);
             batch.done();
           });
     }
@@ -124,7 +129,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     RunState run = keyset.data().runs().state();
     for (long id : accepted) {
       String key = Long.toString(id);
-      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after, run), null);
+      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after, run), List.of());
       if (after.metadata().isErased(id)) {
         batch.done();
       } else {
@@ -139,7 +144,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     }
   }
 
-  private void say(String keyset, String key, String message, @Nullable String risk) {
+  private void say(String keyset, String key, String message, List<Text> risks) {
     String shared =
         switch (batch.request().keyAction()) {
           case SCHEDULE_DESTROY ->
@@ -147,7 +152,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
           case CANCEL_DESTROY -> "Keys that are no longer scheduled for destruction";
           default -> "Keys that are now destroyed";
         };
-    batch.say(new Batch.Result(keyset, key, message, shared, risk));
+    batch.say(new Batch.Result(keyset, key, message, shared, risks));
   }
 
   /** An instance may have completed the destructions. Only the status has its receipts. */
@@ -164,7 +169,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
         areDestroyed
             ? "All compromised keys of these keysets are destroyed, and have receipts"
             : "These keysets have no compromised key " + selection;
-    batch.say(new Batch.Result(name, null, message, shared, null));
+    batch.say(new Batch.Result(name, message, shared));
   }
 
   /** The compromised keys in a state, other than those with a receipt. */

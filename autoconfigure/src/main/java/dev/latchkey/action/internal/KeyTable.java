@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
+import dev.latchkey.actuate.internal.text.Groups;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Text;

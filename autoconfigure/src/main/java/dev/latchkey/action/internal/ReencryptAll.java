@@ -6,6 +6,7 @@ import dev.latchkey.internal.Printable;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
         .map(
             it ->
                 Batch.nextStep(
+                    7,
                     "If your data still has compromised keys, re-encrypt it once the new keys are active.",
                     Batch.command(commands, KeyAction.REENCRYPT.text(), "", null)));
   }
@@ -47,7 +49,9 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     }
     if (keysets.stream().anyMatch(ReencryptAll::hasCompromisedKey)) {
       batch.next(
-          "Dump the database, because older dumps need the compromised keys. Then schedule the destruction of those keys.",
+          8,
+          CompromisedKeys.BEFORE_SCHEDULING
+              + " Older dumps need the compromised keys. Only if the drill passes, schedule the destruction of those keys, which is step 9.",
           batch.command(KeyAction.SCHEDULE_DESTROY.text(), "", Option.COMPROMISED));
     }
   }
@@ -67,10 +71,8 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
       batch.say(
           new Batch.Result(
               name,
-              null,
               "A run does not replace the MACs, signatures or tokens of keyset %s.".formatted(name),
-              "A run does not replace the MACs, signatures or tokens of these keysets",
-              null));
+              "A run does not replace the MACs, signatures or tokens of these keysets"));
     } else if (data.metadata().active().compromised() && !data.rotatesInSteps()) {
       batch.skipUnreplaced(keyset);
     } else if (run == null) {
@@ -85,7 +87,8 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
           alone);
     } else {
       process.beforeExit(run::leave);
-      batch.perform(name, null, started -> ended(keyset, new RunWatch(keyset, run).await(), alone));
+      batch.perform(
+          name, null, (started, risks) -> ended(keyset, new RunWatch(keyset, run).await(), alone));
       run.leave(); // after a failure, an instance can resume while this process continues
       return true;
     }

@@ -6,6 +6,7 @@ import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.actuate.internal.text.Commands;
+import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.ProblemText;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,12 +43,13 @@ final class StatusText {
   private final List<String> notes = new ArrayList<>();
   private final RotationOperations operations;
   private final PageText page;
-  private final ProblemDigest digest;
+  private final String vault;
 
-  StatusText(RotationOperations operations, PageText page, ProblemDigest digest) {
+  /** Creates the layout, with the address of Vault for the block of an operator. */
+  StatusText(RotationOperations operations, PageText page, String vault) {
     this.operations = operations;
     this.page = page;
-    this.digest = digest;
+    this.vault = vault;
   }
 
   /**
@@ -245,8 +248,7 @@ final class StatusText {
                 && each.kind().equals(KeysetData.PLAINTEXT_WRITTEN)
                 && steps.removeAll(writing)) {
               own.remove(each); // the steps are its remedy
-              routine.addAll(
-                  ProblemText.lines(List.of(each.with(Remedy.act(Text.NONE))), page.now()));
+              routine.addAll(ProblemText.lines(each.with(Remedy.act(Text.NONE)), page.now()));
               writing.forEach(it -> routine.addAll(it.lines()));
             }
           }
@@ -259,13 +261,20 @@ final class StatusText {
                                 .formatted(name, it.data(), it.mode())));
             routine.addAll(step.lines());
           }
-          operations
-              .tasks(name, keyset, page)
-              .forEach(it -> routine.add("OPTIONAL  %s: %s".formatted(name, it)));
         });
+    Map<Boolean, List<DigestEntry>> entries =
+        operations.digest(own, keysets.keySet(), page).stream()
+            .collect(Collectors.partitioningBy(DigestEntry::isSuggestion));
     paragraph();
-    digest.lines(own).forEach(this::line);
+    ProblemText.lines(entries.getOrDefault(false, List.of()), vault, page.now())
+        .forEach(this::line);
     routine.forEach(this::line);
+    ProblemText.lines(entries.getOrDefault(true, List.of()), vault, page.now()).forEach(this::line);
+  }
+
+  /** Returns the lines of problems, without suggestions. */
+  List<String> lines(List<Problem> problems) {
+    return ProblemText.lines(operations.digest(problems, Set.of(), page), vault, page.now());
   }
 
   /** The next step that some columns share. */

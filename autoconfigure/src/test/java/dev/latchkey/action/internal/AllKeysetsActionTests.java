@@ -5,25 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
-import dev.latchkey.key.rotation.internal.RotationService;
 import jakarta.annotation.Resource;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
@@ -292,7 +301,11 @@ class AllKeysetsActionTests {
     assertThat(act(3, "action=destroy", ALL, COMPROMISED).out()).containsOnlyOnce("Run: ");
     assertThat(act(3, "action=destroy", ALL, COMPROMISED, "format=json").json().path("left"))
         .hasSize(7)
-        .allMatch(it -> it.path("command").asString().endsWith(it.path("key").asString()));
+        .allMatch(it -> it.path("command").asString().endsWith(it.path("key").asString()))
+        .allSatisfy(
+            it ->
+                assertThat(it.propertyNames())
+                    .containsExactly("keyset", "key", "reason", "command"));
     assertThat(audited("action=destroy", ALL, COMPROMISED))
         .hasSize(7)
         .doesNotHaveDuplicates()
@@ -312,21 +325,97 @@ class AllKeysetsActionTests {
             .map(
                 it ->
                     ProblemKind.critical("compromised-data")
-                        .of("data uses key 1")
-                        .act("Move 3 rows of %s.", it)
+                        .of("data uses %s", Text.detail("a key of " + it, "old keys"))
+                        .act(
+                            "Move %s to the active keys.",
+                            Text.detail("3 rows of " + it, "the data"))
                         .send(Request.reencrypt())
                         .about(Subject.keyset(it)))
             .map(jar::advise)
             .toList();
 
     try (var instance = shop.application().run()) {
-      var keysets = instance.getBean(RotationService.class).keysets();
-      assertThat(new ProblemDigest(keysets, jar, "", Instant.EPOCH).lines(problems))
+      assertThat(ProblemText.lines(digest(instance, problems), "", Instant.EPOCH))
           .containsExactly(
-              "CRITICAL  files: data uses key 1; likewise for orders, tokens (compromised-data)",
+              "CRITICAL  files, orders, tokens: data uses old keys (compromised-data)",
               "          Do: Move the data to the active keys.",
               "          Run: java --latchkey.action=reencrypt --latchkey.all-keysets=true");
     }
+  }
+
+  @Test
+  void digestsTheProblemsOfALeakAlikeInOtherWords() {
+    shop.properties.addAll(
+        List.of(
+            "latchkey.keysets.files.template=AES256_GCM",
+            "latchkey.keysets.hashes.template=HMAC_SHA256_PRF",
+            "latchkey.keysets.names.template=HMAC_SHA256_PRF"));
+    shop.deploy();
+    act(4, "action=compromise", ALL);
+
+    try (var instance = shop.application().run()) {
+      List<Problem> problems = instance.getBean(ProblemList.class).current();
+      List<DigestEntry> entries = digest(instance, problems);
+      List<Problem> reworded =
+          problems.stream()
+              .map(
+                  it ->
+                      it.withFinding(reworded(it.finding()))
+                          .with(it.remedy().withText(AllKeysetsActionTests::reworded)))
+              .toList();
+
+      assertThat(entries)
+          .extracting(DigestEntry::names)
+          .containsExactly(List.of("hashes", "names"), List.of("files", "orders"));
+      assertThat(digest(instance, reworded))
+          .zipSatisfy(
+              entries,
+              (other, entry) -> {
+                assertThat(other.finding()).isNotEqualTo(entry.finding());
+                assertThat(other)
+                    .usingRecursiveComparison()
+                    .ignoringFields("finding", "remedy.text")
+                    .isEqualTo(entry);
+              });
+    }
+  }
+
+  @Test
+  void namesTheStepsOfTheGuideInTheirOrder() {
+    shop.properties.add("latchkey.keysets.hashes.template=HMAC_SHA256_PRF");
+    shop.deploy();
+
+    assertThat(act(4, "action=compromise", ALL).out())
+        .containsSubsequence(
+            "Left: keyset hashes",
+            "Only in step 7",
+            "Next: Wait until the new keys are active",
+            "in step 7, replace the active key of hashes",
+            "See step 6")
+        .doesNotContain("Finish the items");
+    assertThat(List.of(act(4, "action=reencrypt", ALL), act(4, "action=status")))
+        .allSatisfy(
+            it ->
+                assertThat(it.out())
+                    .containsSubsequence(
+                        "your own code", "ump the database", "drill", "action=schedule-destroy"));
+  }
+
+  /** Leaves no word of a text, and keeps only which of its parts are details. */
+  private static Text reworded(Text text) {
+    return text.replace(String.class, it -> Text.valueOf(scrambled(it)))
+        .replace(
+            Text.Detail.class, it -> Text.detail(scrambled(it.text()), scrambled(it.general())));
+  }
+
+  private static String scrambled(String words) {
+    return HexFormat.of().formatHex(words.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static List<DigestEntry> digest(BeanFactory instance, List<Problem> problems) {
+    return instance
+        .getBean(RotationOperations.class)
+        .digest(problems, Set.of(), new PageText(Instant.EPOCH, new JarCommands("java")));
   }
 
   private Result act(int code, String... options) {

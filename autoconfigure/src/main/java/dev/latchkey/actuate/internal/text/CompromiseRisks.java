@@ -1,6 +1,8 @@
 package dev.latchkey.actuate.internal.text;
 
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeysetStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,11 +15,12 @@ public final class CompromiseRisks {
 
   private CompromiseRisks() {}
 
-  /** Adds the risks of a keyset whose keys were just marked to the risk of the request itself. */
-  public static Optional<String> of(KeysetStatus keyset, Optional<String> ofRequest) {
-    return Stream.of(ofRequest, rejected(keyset), masterKey(keyset), olderDocuments(keyset))
-        .flatMap(Optional::stream)
-        .reduce((first, second) -> first + ". " + second);
+  /** Adds the risks of a keyset whose keys were just marked to the risks of the request itself. */
+  public static List<Text> of(KeysetStatus keyset, List<Text> ofRequest) {
+    Stream<String> own =
+        Stream.of(rejected(keyset).stream(), masterKey(keyset).stream(), olderDocuments(keyset))
+            .flatMap(each -> each);
+    return Stream.concat(ofRequest.stream(), own.map(Text::valueOf)).toList();
   }
 
   /** What stops working with the compromised keys of a keyset, and that no run can move. */
@@ -52,13 +55,12 @@ public final class CompromiseRisks {
   }
 
   /** Only Transit can refuse the older documents of a keyset. */
-  private static Optional<String> olderDocuments(KeysetStatus keyset) {
+  private static Stream<String> olderDocuments(KeysetStatus keyset) {
     return keyset.closingCommands().isEmpty()
-        ? Optional.of(
-            ("If an older document is restored while no instance runs, its compromised keys"
-                    + " count as valid again. To refuse it, set"
-                    + " latchkey.keysets.%s.minimum-generation=%s")
+        ? Stream.of(
+            "If an older document is restored while no instance runs, its compromised keys count as valid again",
+            "To refuse it, set latchkey.keysets.%s.minimum-generation=%s"
                 .formatted(keyset.id().name(), keyset.generation()))
-        : Optional.empty();
+        : Stream.empty();
   }
 }

@@ -5,9 +5,12 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.rotation.KeyAction;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +111,21 @@ public record JarCommands(String launcher) implements Commands {
     return launcher + " --latchkey.action=rewrap";
   }
 
-  private String command(String action, String keyset) {
-    return launcher + Shell.command(" --latchkey.action=%s --latchkey.keyset=%s", action, keyset);
+  /**
+   * Returns the command for all data, or all compromised keys, of what {@link #command} selects.
+   */
+  public String forAll(KeyAction action, String keyset) {
+    return command(action.text(), keyset)
+        + (action.needsKey() ? " --latchkey.key=compromised" : "");
+  }
+
+  /** Returns the command for one keyset, or for all keysets if the name is empty. */
+  public String command(String action, String keyset) {
+    return launcher
+        + Shell.command(" --latchkey.action=%s", action)
+        + (keyset.isEmpty()
+            ? " --latchkey.all-keysets=true"
+            : Shell.command(" --latchkey.keyset=%s", keyset));
   }
 
   @Override
@@ -124,22 +140,26 @@ public record JarCommands(String launcher) implements Commands {
   /** A remedy whose requests are commands, up to the first that a new process cannot perform. */
   public Remedy advice(String keyset, Remedy remedy) {
     List<Request> requests = remedy.requests();
-    List<String> possible =
-        requests.stream()
-            .takeWhile(it -> !it.needsInstance())
-            .map(it -> request(keyset, it))
-            .toList();
+    List<Request> possible = requests.stream().takeWhile(it -> !it.needsInstance()).toList();
+    List<String> commands = new ArrayList<>(remedy.commands());
+    Map<String, Request> performed = new HashMap<>(remedy.performed());
+    for (Request each : possible) {
+      String command = request(keyset, each);
+      commands.add(command);
+      performed.put(command, each.orTo(keyset));
+    }
     return new Remedy(
         remedy.waits(),
         advice(keyset, remedy.text()),
-        Stream.concat(remedy.commands().stream(), possible.stream()).toList(),
+        commands,
         requests.subList(possible.size(), requests.size()),
-        remedy.risks());
+        remedy.risks(),
+        performed);
   }
 
   /** A problem whose requests are commands. */
   public Problem advise(Problem problem) {
-    String name = Objects.requireNonNullElse(problem.name(), "KEYSET");
+    String name = Objects.requireNonNullElse(problem.name(), DigestEntry.ANY_KEYSET);
     return problem
         .withFinding(advice(name, problem.finding()))
         .with(advice(name, problem.remedy()));

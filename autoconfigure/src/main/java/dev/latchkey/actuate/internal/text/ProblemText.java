@@ -3,6 +3,7 @@ package dev.latchkey.actuate.internal.text;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Text;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Lays out problems for a terminal. */
+/** Lays out problems and suggestions for a terminal. */
 public final class ProblemText {
 
   private static final String INDENT = " ".repeat(10);
@@ -36,40 +37,54 @@ public final class ProblemText {
         .orElse("ok");
   }
 
-  /** The lines of problems. Neighbors with the same remedy, such as two columns, show it once. */
-  public static List<String> lines(List<Problem> problems, Instant now) {
+  /**
+   * Returns the lines of entries. A block stands between two empty lines.
+   *
+   * @param vault the address of Vault
+   */
+  public static List<String> lines(List<DigestEntry> entries, String vault, Instant now) {
     List<String> lines = new ArrayList<>();
-    for (int i = 0; i < problems.size(); i++) {
-      Problem each = problems.get(i);
-      Problem next = i + 1 < problems.size() ? problems.get(i + 1) : null;
-      boolean isShared = next != null && next.withFinding(each.finding()).equals(each);
-      List<String> own = lines(each, now);
-      lines.addAll(isShared ? own.subList(0, 1) : own);
+    for (DigestEntry each : entries) {
+      lines.addAll(lines(each, now));
+      if (!each.block().isEmpty()) {
+        lines.addAll(List.of(INDENT + OperatorBlock.introduction(vault), ""));
+        lines.addAll(each.block());
+        lines.add("");
+      }
     }
     return lines;
   }
 
-  /** The lines of a problem. A risk precedes its command. */
-  static List<String> lines(Problem problem, Instant now) {
-    Remedy remedy = problem.remedy();
+  /** Returns the lines of a problem. */
+  public static List<String> lines(Problem problem, Instant now) {
+    return lines(DigestEntry.of(problem), now);
+  }
+
+  /** A risk precedes its command. */
+  private static List<String> lines(DigestEntry entry, Instant now) {
+    Remedy remedy = entry.remedy();
+    String names = String.join(", ", entry.names());
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%-10s%s%s (%s)"
+        "%-10s%s%s%s"
             .formatted(
-                problem.severity(),
-                problem.name() == null ? "" : problem.name() + ": ",
-                shown(problem.finding(), now),
-                problem.kind().name()));
+                entry.level(),
+                names.isEmpty() ? "" : names + ": ",
+                shown(entry.finding(), now),
+                entry.isSuggestion() ? "" : " (%s)".formatted(entry.kind())));
     if (!remedy.text().isEmpty()) {
-      lines.add(INDENT + (remedy.waits() ? "Wait: " : "Do: ") + shown(remedy.text(), now));
+      String label = remedy.waits() ? "Wait: " : "Do: ";
+      lines.add(INDENT + (entry.isSuggestion() ? "" : label) + shown(remedy.text(), now));
     }
     remedy.risks().forEach(each -> lines.add(INDENT + "Risk: " + each));
     remedy.commands().forEach(each -> lines.add(INDENT + "Run: " + each));
-    remedy
-        .requests()
-        .forEach(
-            each ->
-                lines.add(INDENT + "Send: " + each + ", at the endpoint of a running instance"));
+    for (Request each : remedy.requests()) {
+      boolean isOwn = (names.isEmpty() ? DigestEntry.ANY_KEYSET : names).equals(each.keyset());
+      lines.add(
+          INDENT
+              + "Send: %s, at the endpoint of a running instance"
+                  .formatted(isOwn ? each.to(null) : each));
+    }
     return lines;
   }
 

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -232,6 +233,48 @@ class OffboardingIntegrationTests {
     }
     assertThatThrownBy(() -> server.post("auth/approle/login", login))
         .hasMessageContaining("invalid");
+  }
+
+  @Test
+  @Tag("thorough")
+  void leadsFromTheScheduledDestructionsToTheReceiptsByTheStatusAlone() throws Exception {
+    useVault();
+    giveSecretId();
+    goLive();
+    Set<Long> stolen = storedKeys(keysets).keySet();
+    makeOlderCopiesUseless(replaceTheKeys());
+    reencrypt();
+    shop.jar(find("java -jar .*keyset=files.*", follow(commands(9, 2).get(0), 4)).get(0), 0);
+    shop.stopFor(Duration.ofDays(8));
+    Objects.requireNonNull(vault).jump(Duration.ofDays(8));
+    shop.deploy();
+
+    String status = shop.jar(STATUS).out();
+    assertThat(status).containsOnlyOnce("cannot be undone").containsOnlyOnce("cancel-destroy");
+    assertThat(find("(?<=Run: ).*", status))
+        .map(OffboardingIntegrationTests::options)
+        .containsExactly(options(commands(9, 2).get(1)));
+    int followed = 0;
+    while (status.contains("Run: ")) {
+      assertThat(++followed).as(status).isLessThanOrEqualTo(4); // three rounds, and a backup
+      String output =
+          shop.jar(find("(?<=Run: ).*", status).get(0).replace("output=.", "output=/backups"))
+              .out();
+      if (output.contains("paste this block")) {
+        operator.paste(output);
+      }
+      status = shop.jar(STATUS).out();
+    }
+
+    assertThat(status).contains(": ok");
+    assertThat(
+            JsonMapper.shared()
+                .readTree(shop.jar(STATUS + " --latchkey.format=json").out())
+                .findParents("destruction"))
+        .allMatch(key -> key.path("destruction").has("receipt"))
+        .map(key -> Long.valueOf(key.path("id").asString()))
+        .containsExactlyInAnyOrderElementsOf(stolen);
+    operator.assertThatNoVersionOpensTo(stolen);
   }
 
   /**

@@ -1,14 +1,19 @@
-package dev.latchkey.action.internal;
+package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
+import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OperatorBlockTests {
@@ -32,30 +37,31 @@ class OperatorBlockTests {
   void hidesNeitherAnotherReasonNorTheCommandsOfAnotherServer() {
     assertThat(
             lines(
-                waiting("a", "key 1 needs shop.a", "vault trim/a"),
-                waiting("b", "keys 2, 3 needs shop.b", "vault trim/b"),
-                waiting("c", "key 4 needs force", "vault trim/c"),
-                waiting("d", "key 5 needs shop.d", "pkcs11-tool d"),
-                waiting("e", "key 6 needs shop.e", "pkcs11-tool e")))
+                waiting("a", needs(1, "a trim"), "vault trim/a"),
+                waiting("b", needs(2, "a trim"), "vault trim/b"),
+                waiting("c", needs(4, "force"), "vault trim/c"),
+                waiting("d", needs(5, "a trim"), "pkcs11-tool d"),
+                waiting("e", needs(6, "a trim"), "pkcs11-tool e")))
         .containsSubsequence(
-            "INFO      a: key 1 needs shop.a; likewise for b (destruction-waiting)",
+            "INFO      a, b: the key needs a trim (destruction-waiting)",
             "INFO      c: key 4 needs force (destruction-waiting)",
+            "vault trim/a",
+            "vault trim/b",
+            "vault trim/c",
             "          Run: pkcs11-tool d",
             "          Run: pkcs11-tool e");
   }
 
   @Test
-  void omitsTheRequirementsThatTheBlockShowsButKeepsTheirAdvice() {
-    String advice = "key 3 is waiting: t/c must be trimmed to version 2, or use force";
-
+  void putsTheRisksOfAllEntriesBeforeTheBlock() {
     assertThat(
             lines(
-                waiting("a", "key 1 is waiting: t/a must be trimmed to version 2", "vault a"),
-                waiting("b", "key 2 is waiting: kv/b must be destroyed; t/b must be 3", "vault b"),
-                waiting("c", advice, "vault c")))
-        .startsWith(
-            "INFO      a: key 1 is waiting; likewise for b (destruction-waiting)",
-            "INFO      c: %s (destruction-waiting)".formatted(advice));
+                waiting("a", "it needs a trim", "vault a").risking("It erases."),
+                waiting("b", "it needs a version", "vault b")))
+        .containsOnlyOnce("          Risk: It erases.")
+        .containsSequence(
+            "          Risk: It erases.",
+            "          As an operator of Vault at https://vault, paste this block:");
   }
 
   @Test
@@ -68,24 +74,28 @@ class OperatorBlockTests {
   void asksOnceForTheBackupOfManyKeysets() {
     assertThat(
             lines(
-                backup(ProblemKind.NOT_BACKED_UP, "a", "lacks key 1"),
-                backup(ProblemKind.NOT_BACKED_UP, "b", "lacks key 2"),
+                backup(ProblemKind.NOT_BACKED_UP, "a", Text.of("lacks %s", Text.key(1))),
+                backup(ProblemKind.NOT_BACKED_UP, "b", Text.of("lacks %s", Text.key(2))),
                 backup(ProblemKind.BACKUP_OUTDATED, "c", "precedes a compromise")))
         .containsExactly(
-            "CRITICAL  a: the backup lacks key 1; likewise for b (key-not-backed-up)",
+            "CRITICAL  a, b: the backup lacks the key (key-not-backed-up)",
             "WARNING   c: the backup precedes a compromise (backup-outdated)",
             "          Do: Run this command.",
             "          Run: backup");
   }
 
-  private static Problem backup(ProblemKind kind, String keyset, String finding) {
+  private static Text needs(int key, String what) {
+    return Text.of("%s needs %s", Text.key(key), what);
+  }
+
+  private static Problem backup(ProblemKind kind, String keyset, Object finding) {
     return kind.of("the backup %s", finding)
         .act("Run this command.")
         .run(List.of("backup"))
         .about(Subject.keyset(keyset));
   }
 
-  private static Problem waiting(String keyset, String finding, String... commands) {
+  private static Problem waiting(String keyset, Object finding, String... commands) {
     return ProblemKind.info("destruction-waiting")
         .of("%s", finding)
         .run(List.of(commands))
@@ -93,7 +103,10 @@ class OperatorBlockTests {
   }
 
   private static List<String> lines(Problem... problems) {
-    return new ProblemDigest(Map.of(), new JarCommands("java"), "https://vault", Instant.EPOCH)
-        .lines(List.of(problems));
+    return ProblemText.lines(
+        new ProblemDigest(Map.of(), new PageText(Instant.EPOCH, new JarCommands("java")))
+            .entries(List.of(problems), Set.of(), name -> KeysetNotes.NONE),
+        "https://vault",
+        Instant.EPOCH);
   }
 }

@@ -1,4 +1,4 @@
-package dev.latchkey.action.internal;
+package dev.latchkey.actuate.internal.text;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -7,15 +7,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Groups the items of a report that say the same. */
-final class Groups {
+public final class Groups {
 
   /** Up to this many items are shown one by one. */
-  static final int FEW = 2;
+  public static final int FEW = 2;
 
   private Groups() {}
 
   /** The groups, in the order of their first items. */
-  static <T> Collection<List<T>> of(Collection<T> items, Function<T, Object> common) {
+  public static <T> Collection<List<T>> of(Collection<T> items, Function<T, Object> common) {
     return items.stream()
         .collect(Collectors.groupingBy(common, LinkedHashMap::new, Collectors.toList()))
         .values();

@@ -1,7 +1,5 @@
-package dev.latchkey.action.internal;
+package dev.latchkey.actuate.internal.text;
 
-import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,50 +12,38 @@ import java.util.regex.Pattern;
  * The Vault commands that are due for all keysets, as one block to paste. Each keyset has one line,
  * so that a failed command stops only the later commands of its keyset.
  */
-final class OperatorBlock {
+public final class OperatorBlock {
 
   private static final Set<String> KINDS = Set.of("old-documents", "destruction-waiting");
 
   /** A version, or a list of versions in ascending order. */
   private static final Pattern VERSIONS = Pattern.compile("(?<=versions?=)(?:[\\d,]*,)?(\\d+)");
 
-  /** Requirements that only restate the commands. A requirement with advice does not match. */
-  private static final Pattern REQUIREMENTS =
-      Pattern.compile("(?<= is waiting): ([^,;:]+ must [\\w ]+(; |$))+$");
-
   private OperatorBlock() {}
 
-  static Problem withoutRequirements(Problem problem) {
-    Matcher found = REQUIREMENTS.matcher(problem.finding().toString());
-    return found.find() ? problem.withFinding(Text.valueOf(found.replaceFirst(""))) : problem;
-  }
-
   /** The commands for other servers may ask for a PIN, or create a key each time they run. */
-  static boolean takes(Problem problem) {
-    List<String> commands = problem.remedy().commands();
-    return KINDS.contains(problem.kind().name())
+  public static boolean takes(DigestEntry entry) {
+    List<String> commands = entry.remedy().commands();
+    return entry.kind() != null
+        && KINDS.contains(entry.kind())
         && !commands.isEmpty()
         && commands.stream().allMatch(it -> it.startsWith("vault "));
   }
 
-  /** The risks, the name of the server, and the block between two empty lines. */
-  static List<String> lines(List<Problem> problems, String address) {
-    List<String> lines = new ArrayList<>();
-    problems.stream()
-        .flatMap(it -> it.remedy().risks().stream())
-        .distinct()
-        .forEach(it -> lines.add(Batch.INDENT + "Risk: " + it));
-    lines.add(Batch.INDENT + "As an operator of Vault at %s, paste this block:".formatted(address));
-    lines.add("");
+  /** Returns the lines of the block for entries with one keyset each. */
+  public static List<String> of(List<DigestEntry> entries) {
     Map<String, List<String>> byKeyset = new TreeMap<>();
-    for (Problem each : problems) {
+    for (DigestEntry each : entries) {
       byKeyset
-          .computeIfAbsent(String.valueOf(each.name()), it -> new ArrayList<>())
+          .computeIfAbsent(String.join("", each.names()), it -> new ArrayList<>())
           .addAll(each.remedy().commands());
     }
-    byKeyset.values().forEach(commands -> lines.add(String.join(" && ", needed(commands))));
-    lines.add("");
-    return lines;
+    return byKeyset.values().stream().map(it -> String.join(" && ", needed(it))).toList();
+  }
+
+  /** Returns the sentence before a block, which names the server. */
+  public static String introduction(String address) {
+    return "As an operator of Vault at %s, paste this block:".formatted(address);
   }
 
   /** Vault rejects a command for a lower version once the key is trimmed to a higher one. */
