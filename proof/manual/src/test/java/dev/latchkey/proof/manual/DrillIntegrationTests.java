@@ -200,7 +200,7 @@ class DrillIntegrationTests {
 
     shop.act("reencrypt", "--latchkey.keyset=customers").exitingWith(0);
 
-    assertThat(drill(file).exitingWith(0)).doesNotContainIgnoringCase("compromised");
+    assertThat(drill(file).exitingWith(0)).contains("(compromised)").doesNotContain("Note: ");
   }
 
   private List<Object> state() throws IOException {
