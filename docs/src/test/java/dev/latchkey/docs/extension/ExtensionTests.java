@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import tools.jackson.databind.json.JsonMapper;
@@ -118,12 +116,11 @@ class ExtensionTests {
         .run(context -> assertThat(context).hasNotFailed().hasBean("ordersAead"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"DocumentKeysetStore", "KeyVaultSource"})
-  void pageShowsTheTestedClass(String name) throws Exception {
+  @Test
+  void pageShowsTheTestedStore() throws Exception {
     String source =
         Files.readString(
-            Path.of("src/test/java/dev/latchkey/docs/extension/%s.java".formatted(name)));
+            Path.of("src/test/java/dev/latchkey/docs/extension/DocumentKeysetStore.java"));
     assertThat(Files.readString(Path.of("internals/extend.md")))
         .contains(source.substring(source.indexOf("import")));
   }

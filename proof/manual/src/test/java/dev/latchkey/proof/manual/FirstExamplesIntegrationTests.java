@@ -84,7 +84,7 @@ class FirstExamplesIntegrationTests {
             sections("operate/destroy.md", "Count other data"),
             sections("reference/endpoint.md", "Secure the endpoint"),
             sections("reference/performance.md", "Start faster with an AOT cache"),
-            sections("internals/extend.md", "Stores and KMSs", "A source of secrets", "A client"))
+            sections("internals/extend.md", "Stores and KMSs", "A client"))
         .flatMap(pages -> pages)
         .filter(page -> !NOT_STARTED.contains(page.name()))
         .filter(page -> !Example.firstOf(page).text().isEmpty());
