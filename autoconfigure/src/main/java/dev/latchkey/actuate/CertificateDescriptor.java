@@ -9,16 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An SSL bundle whose certificate renews itself. It never contains a private key. A bundle that
- * only trusts has no certificate: its first six components and {@code issuer} are null.
+ * The status of an SSL bundle whose certificate Latchkey renews. It never contains a private key.
+ * If the bundle has only trusted issuers and no certificate of its own, the first six components
+ * and {@code issuer} are null.
  *
- * @param serial the serial number, as Vault writes it
+ * @param serial the certificate's serial number, in Vault's format
  * @param keyType the type of the key, such as {@code ec-256}
- * @param signedBy the path that signed the certificate, or the development CA
- * @param nextRenewal in the past while renewal fails
+ * @param signedBy the path in Vault that signed the certificate, or the development CA
+ * @param nextRenewal when the next renewal is due; a time in the past while renewals fail
  * @param trusts the subject and serial number of each trusted issuer
- * @param trustConfirmed when the issuers were last read
- * @param problems what requires attention, each with its fix
+ * @param trustConfirmed when Latchkey last read the trusted issuers
+ * @param problems the problems that require attention, each with its fix
  * @param issuer the subject and serial number of the CA that signed the certificate
  * @since 0.1
  */
@@ -36,7 +37,7 @@ public record CertificateDescriptor(
     List<String> problems,
     @Nullable String issuer) {
 
-  /** A descriptor that does not name the issuer. */
+  /** Creates a descriptor whose {@code issuer} is null. */
   public CertificateDescriptor(
       @Nullable String subject,
       @Nullable String serial,
@@ -71,13 +72,13 @@ public record CertificateDescriptor(
   public record Performed(
       String action, CertificateDescriptor certificate, @Nullable String message) {
 
-    /** A result without a message. */
+    /** Creates a result without a message. */
     public Performed(String action, CertificateDescriptor certificate) {
       this(action, certificate, null);
     }
   }
 
-  /** Describes a bundle that only trusts, and has no certificate of its own. */
+  /** Describes a bundle that has trusted issuers, but no certificate of its own. */
   public static CertificateDescriptor ofTrustOnly(
       List<String> trusts, Instant trustConfirmed, List<String> problems) {
     return new CertificateDescriptor(

@@ -3,8 +3,8 @@ package dev.latchkey.actuate;
 import java.util.Map;
 
 /**
- * The certificates of an application. The module {@code latchkey-certificates} provides this bean
- * if {@code latchkey.certificates} has an entry.
+ * Shows the status of an application's TLS certificates, and renews them on request. The module
+ * {@code latchkey-certificates} provides this bean if {@code latchkey.certificates} has an entry.
  *
  * @since 0.1
  */

@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
 
 /**
- * JMX extension of the {@link RotationEndpoint} for the action that takes a name of data.
+ * Adds the action {@code forget} to the {@link RotationEndpoint} over JMX.
  *
  * @since 0.1
  */
@@ -21,13 +21,14 @@ public class RotationEndpointJmxExtension {
   }
 
   /**
-   * Removes the stored name of data, so that keys can be destroyed without counting that data.
+   * Removes data, such as a dropped column, from the keyset's stored list of what it encrypts. Keys
+   * can then be destroyed without a check that this data no longer needs them.
    *
    * @param name the name of the keyset
    * @param data the name of the data, as {@code attention} shows it
    * @return a {@link RotationDescriptor.Performed}; null if the keyset is unknown
-   * @throws dev.latchkey.key.rotation.RotationRefusedException unless the name is stored, and this
-   *     instance lacks the data
+   * @throws dev.latchkey.key.rotation.RotationRefusedException if the data is not in that list, or
+   *     if this instance still declares the data
    */
   @WriteOperation
   public @Nullable Object forget(@Selector String name, String data) {

@@ -43,7 +43,8 @@ import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Shows the status and performs actions, for the {@code rotation} endpoint and for the
- * application's command line. Needs no actuator. Not for applications.
+ * application's command line. Works without the actuator. Only Latchkey's own modules should call
+ * this class.
  *
  * @since 0.1
  */
@@ -74,12 +75,15 @@ public final class RotationOperations {
     this.audit = new ActionAudit(events);
   }
 
-  /** The state of everything. */
+  /** Returns the status of all keysets, secrets and certificates. */
   public RotationDescriptor status(@Nullable String application) {
     return describe(problems.current(), application);
   }
 
-  /** The state of everything, with the references that other values hide. */
+  /**
+   * Returns the status, and includes the references to secrets that have no effect because another
+   * value, such as an environment variable, overrides them.
+   */
   public RotationDescriptor status(@Nullable String application, List<HiddenReference> hidden) {
     return status(application).with(hidden);
   }
@@ -89,7 +93,7 @@ public final class RotationOperations {
         rotation, secrets.status(), lookups.get(), certificates.status(), current, application);
   }
 
-  /** The descriptor of a keyset, secret or certificate; null if there is none. */
+  /** Returns the descriptor of a keyset, secret or certificate, or null if the name is unknown. */
   public @Nullable Object named(String name) {
     return rotation
         .keyset(name)
@@ -98,18 +102,18 @@ public final class RotationOperations {
         .orElseGet(() -> certificates.status().get(name));
   }
 
-  /** The state of everything, as a page for people. */
+  /** Returns the status as an HTML page. */
   public String page(@Nullable String application, PageText text) {
     return page(application, List.of(), text);
   }
 
-  /** The page, with the references that other values hide. */
+  /** Returns the HTML page, and includes the references that another value overrides. */
   public String page(@Nullable String application, List<HiddenReference> hidden, PageText text) {
     List<Problem> current = problems.current();
     return RotationPage.of(describe(current, application).with(hidden), current, this::notes, text);
   }
 
-  /** What the page says about a keyset beyond its status. */
+  /** Returns the details that the page shows for a keyset in addition to its status. */
   public KeysetNotes notes(String keyset) {
     return rotation.find(keyset).map(it -> KeysetNotes.of(it, columns)).orElse(KeysetNotes.NONE);
   }
@@ -125,7 +129,7 @@ public final class RotationOperations {
   }
 
   /**
-   * The open tasks of a keyset, apart from those of its columns and its problems.
+   * Returns the suggested tasks for a keyset, except those of its columns and its problems.
    *
    * @deprecated use {@link #digest}
    */
@@ -143,7 +147,10 @@ public final class RotationOperations {
         .toList();
   }
 
-  /** The steps that destroy a key, or empty if the application does not own such a keyset. */
+  /**
+   * Returns the steps that destroy a key of a keyset, or empty if this application does not own a
+   * keyset of that name.
+   */
   public Optional<String> destruction(String name, Commands commands) {
     return rotation
         .owned(name)
@@ -153,7 +160,7 @@ public final class RotationOperations {
                     owner.status(), owner.erasureSteps(), body -> commands.request(name, body)));
   }
 
-  /** Why there is no state for a name. */
+  /** Returns the exception that explains why a name has no status. */
   public LatchkeyException unknown(String name) {
     if (secrets.names().contains(name)) {
       return Remedy.act(Text.of("To read it now, %s.", Request.rotate()))
@@ -175,7 +182,10 @@ public final class RotationOperations {
                     : "Use one of these names: %s.".formatted(String.join(", ", names))));
   }
 
-  /** Whether the result of {@link #perform} is a destruction that an operator has to complete. */
+  /**
+   * Returns whether a result of {@link #perform} describes the destruction of a key that an
+   * operator still has to complete.
+   */
   public static boolean isOpen(Object performed, @Nullable String key) {
     return performed instanceof RotationDescriptor.Performed onKeyset && onKeyset.isOpen(key);
   }
@@ -183,7 +193,8 @@ public final class RotationOperations {
   /**
    * Performs an action, and records it in the audit trail.
    *
-   * @return the {@code Performed} of the subject's descriptor; null if the name is unknown
+   * @return the result, such as a {@link RotationDescriptor.Performed} for a keyset; null if the
+   *     name is unknown
    * @throws InvalidRequestException if the action is unknown, or a parameter does not fit it
    * @throws LatchkeyException if the action is refused, or fails
    */

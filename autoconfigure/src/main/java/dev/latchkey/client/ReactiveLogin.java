@@ -19,8 +19,8 @@ public final class ReactiveLogin {
   /**
    * Logs in on each subscription, as {@link RotatingCredentials#login} does.
    *
-   * @param rejects whether a failure says that the server rejected the credentials; asked about its
-   *     causes and suppressed exceptions too
+   * @param rejects returns whether an exception means that the server has rejected the credentials;
+   *     also called for the causes and the suppressed exceptions of a failure
    */
   public static <C> Mono<C> with(
       RotatingCredentials credentials,
@@ -58,7 +58,8 @@ public final class ReactiveLogin {
   }
 
   /**
-   * Calls {@link RotatingCredentials#afterRejection} on another thread, which waits for the store.
+   * Calls {@link RotatingCredentials#afterRejection} on another thread, because that method waits
+   * until the secret has been read again.
    */
   public static Mono<UsernamePassword> afterRejection(
       RotatingCredentials credentials, UsernamePassword rejected) {

@@ -1,8 +1,8 @@
 package dev.latchkey.client;
 
 /**
- * A {@link SecretClient} for a bean that has no hook for credentials, and must be wrapped or
- * replaced.
+ * A {@link SecretClient} for a bean whose credentials cannot be changed, so that the bean must be
+ * wrapped or replaced.
  *
  * @param <T> type of the client's bean
  * @since 0.1
@@ -10,19 +10,20 @@ package dev.latchkey.client;
 public interface ReplacingSecretClient<T> extends SecretClient<T> {
 
   /**
-   * Returns the bean that the application gets instead. Latchkey calls this after the client is
-   * initialized, and before other post-processors wrap it. Opens no connection.
+   * Returns the object that replaces the client in the application context. Latchkey calls this
+   * method after the client is initialized, and before other post-processors wrap it. Do not open a
+   * connection here.
    *
-   * <p>Spring still destroys the original. If the replacement is {@link AutoCloseable} or a {@code
-   * DisposableBean}, Latchkey closes it after the beans that use it, and before it revokes the
-   * secret's lease.
+   * <p>Spring still destroys the original bean. If the replacement is {@link AutoCloseable} or a
+   * {@code DisposableBean}, Latchkey closes it after the beans that use it, and before it revokes
+   * the secret's lease.
    *
    * @param bean name of the client's bean
    * @throws dev.latchkey.LatchkeyException if this client cannot use the credentials
    */
   T replace(T client, String bean, RotatingCredentials credentials);
 
-  /** Prepares the original for {@link #replace}, which follows. Most clients need nothing here. */
+  /** Prepares the original bean before {@link #replace} is called. Does nothing by default. */
   @Override
   default void connect(T client, String bean, RotatingCredentials credentials) {}
 }

@@ -15,7 +15,8 @@ import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 
 /**
- * How a key that stays in a KMS signs: the scheme, the size of the key, and the hash function.
+ * A signature algorithm for private keys that stay in a KMS. It consists of a scheme, a key size
+ * and a hash function.
  *
  * @since 0.1
  */
@@ -60,17 +61,17 @@ public enum SigningAlgorithm {
     return scheme;
   }
 
-  /** The size of the curve or of the modulus, in bits. */
+  /** Returns the size of the curve or of the modulus, in bits. */
   public int keySize() {
     return keySize;
   }
 
-  /** The size of a digest of the SHA-2 function, in bits. */
+  /** Returns the output size of the SHA-2 hash function, in bits. */
   public int hashSize() {
     return hashSize;
   }
 
-  /** The digest of a message, for a KMS that signs digests. Does not apply to Ed25519. */
+  /** Computes the digest of a message, for a KMS that signs digests. Does not apply to Ed25519. */
   public byte[] digest(byte[] message) {
     try {
       return MessageDigest.getInstance(hash()).digest(message);
@@ -79,7 +80,7 @@ public enum SigningAlgorithm {
     }
   }
 
-  /** The name of the keys' algorithm in Java, as a {@code KeyPairGenerator} requires it. */
+  /** Returns the name to pass to {@code KeyPairGenerator.getInstance}, such as {@code EC}. */
   public String keyAlgorithm() {
     return switch (scheme) {
       case ECDSA -> "EC";
@@ -88,7 +89,9 @@ public enum SigningAlgorithm {
     };
   }
 
-  /** The parameters with which a {@code KeyPairGenerator} creates such keys. */
+  /**
+   * Returns the parameters with which a {@code KeyPairGenerator} creates keys for this algorithm.
+   */
   public AlgorithmParameterSpec keyParameters() {
     return switch (scheme) {
       case ECDSA -> new ECGenParameterSpec("secp%sr1".formatted(keySize));
@@ -97,7 +100,10 @@ public enum SigningAlgorithm {
     };
   }
 
-  /** Java's implementation of the algorithm, with its parameters set and without a key. */
+  /**
+   * Returns a new {@link Signature} for this algorithm. Its parameters are set, but you still have
+   * to initialize it with a key.
+   */
   public Signature newSignature() throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(

@@ -3,12 +3,12 @@ package dev.latchkey.key;
 import java.security.PublicKey;
 
 /**
- * A key whose private half stays in a KMS. Holds nothing secret.
+ * Describes a signing key whose private key stays in a KMS. This record holds nothing secret.
  *
- * <p>Only the public key identifies it. After a restore from backup, a KMS may use the same
- * reference for another key.
+ * <p>Compare the public keys to find out whether two keys are the same. After a restore from
+ * backup, a KMS may use the same reference for another key.
  *
- * @param reference how the KMS and its operator find the key, such as {@code
+ * @param reference the name of the key in the KMS, such as {@code
  *     transit/latchkey.shop.tokens.ecdsa-p256:3}. It is stored in the keyset, and shown by the
  *     endpoint
  * @since 0.1

@@ -10,14 +10,14 @@ import java.util.Optional;
 @Deprecated(since = "0.1")
 public record LoginFields(String usernameField, String passwordField) {
 
-  /** The username, if the secret has one. */
+  /** Returns the username, if the secret has one. */
   public Optional<String> username(SecretVersion version) {
     return version.fields().contains(usernameField)
         ? Optional.of(version.get(usernameField))
         : Optional.empty();
   }
 
-  /** The password. Throws a {@code LatchkeyException} if the secret has none. */
+  /** Returns the password. Throws a {@code LatchkeyException} if the secret has none. */
   public String password(SecretVersion version) {
     return version.get(passwordField);
   }

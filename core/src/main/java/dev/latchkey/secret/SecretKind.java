@@ -1,7 +1,7 @@
 package dev.latchkey.secret;
 
 /**
- * The former name of {@link SecretValue.Kind}, whose constants these are.
+ * The former name of {@link SecretValue.Kind}. It offers the same constants.
  *
  * @deprecated use {@link SecretValue.Kind}
  */
@@ -12,18 +12,18 @@ public interface SecretKind {
   SecretValue.Kind LEASE = SecretValue.Kind.LEASE;
   SecretValue.Kind STATIC_ROLE = SecretValue.Kind.STATIC_ROLE;
 
-  /** The name of the constant. */
+  /** Returns the name of the constant. */
   String name();
 
-  /** The position of the constant. */
+  /** Returns the position of the constant. */
   int ordinal();
 
-  /** All constants. */
+  /** Returns all constants. */
   static SecretValue.Kind[] values() {
     return SecretValue.Kind.values();
   }
 
-  /** The constant with this name. */
+  /** Returns the constant with this name. */
   static SecretValue.Kind valueOf(String name) {
     return SecretValue.Kind.valueOf(name);
   }

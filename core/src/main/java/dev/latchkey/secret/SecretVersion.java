@@ -12,18 +12,21 @@ import java.util.Set;
 @Deprecated(since = "0.1")
 public interface SecretVersion {
 
-  /** The text of a field. */
+  /** Returns the text of a field. */
   String get(String field);
 
-  /** The names of its fields. */
+  /** Returns the names of the secret's fields. */
   Set<String> fields();
 
-  /** The store's version number, or a count if the store keeps no versions. */
+  /**
+   * Returns the version number in the store. If the store has no versions, Latchkey numbers the
+   * values that it reads.
+   */
   long version();
 
   /** Returns when a rotating secret read this version, by this machine's clock. */
   Instant readAt();
 
-  /** The lease as it was granted; empty unless the credentials are leased. */
+  /** Returns the lease as it was granted, or empty unless the credentials are leased. */
   Optional<Lease> lease();
 }

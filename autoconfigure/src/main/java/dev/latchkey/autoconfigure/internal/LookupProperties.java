@@ -9,8 +9,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param follow Whether a property in the Environment gets the new value if its secret changes
  *     while the application runs.
- * @param notEmpty Names of properties and placeholders for which an empty value fails startup. The
- *     command 'migrate' lists those whose secrets it has moved out of environment variables.
+ * @param notEmpty Names of properties and placeholders for which an empty value fails startup. When
+ *     the command 'migrate' moves a secret out of an environment variable, it adds the name to this
+ *     list.
  */
 @ConfigurationProperties("latchkey.lookups")
 record LookupProperties(

@@ -17,11 +17,11 @@ import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.util.StringUtils;
 
 /**
- * Backups that the application's team holds.
+ * Backup files of keysets and secrets.
  *
- * @param publicKey Public key that the action 'backup' encrypts its file for, as 'classpath:PATH'
- *     or 'file:PATH'. Create it with 'latchkey backup keygen'. If set, the status reports keys that
- *     the last backup lacks.
+ * @param publicKey Location of the public key with which the action 'backup' encrypts its file, as
+ *     'classpath:PATH' or 'file:PATH'. Create the key with 'latchkey backup keygen'. If set, the
+ *     status reports keys that are not in the last backup.
  */
 @ConfigurationProperties("latchkey.backup")
 public record BackupProperties(@Nullable String publicKey) {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and uses signing keys whose private halves never leave a KMS. Latchkey decides when a key
+ * Creates and uses signing keys whose private keys never leave a KMS. Latchkey decides when a key
  * is created, used and destroyed, and verifies every signature before it returns it.
  *
  * <p>Implementations are thread-safe. Their methods throw {@link
@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SigningKeys {
 
-  /** Whether the KMS has such keys. Startup refuses a template that needs others. */
+  /**
+   * Returns whether the KMS can create keys for an algorithm. Startup fails if a keyset's template
+   * needs an algorithm that is not supported.
+   */
   default boolean supports(SigningAlgorithm algorithm) {
     return true;
   }
@@ -38,69 +41,77 @@ public interface SigningKeys {
   SigningKey create(KeysetId keyset, SigningAlgorithm algorithm);
 
   /**
-   * Ensures that {@link #create} completes no key that exists by now. Called after a compromise,
-   * since an attacker may have signed with such a key.
+   * Ensures that later calls of {@link #create} do not complete a key that an earlier, failed call
+   * has left in the KMS. Latchkey calls this method after a compromise, because an attacker may
+   * have signed with such a key.
    */
   default void abandonIncomplete(KeysetId keyset) {}
 
   /**
-   * How long the KMS may not know a new key, or deny its use, if it is eventually consistent.
-   * Meanwhile, {@link #create} and {@link #sign} throw {@link
-   * dev.latchkey.StoreUnavailableException}. Latchkey waits for such a key, and takes it neither
-   * for lost nor for destroyed.
+   * Returns how long an eventually consistent KMS may report a new key as missing, or deny its use.
+   * During that time, {@link #create} and {@link #sign} throw {@link
+   * dev.latchkey.StoreUnavailableException}. Latchkey waits for such a key, and does not treat it
+   * as lost or destroyed.
    *
-   * <p>Instances then use each other's new keys instead of creating one each, and {@linkplain
-   * #discard discard} none. Such a KMS must list only keys that it has stored durably.
+   * <p>If the delay is not zero, an instance uses a new key that another instance has just created,
+   * instead of creating a second key, and never calls {@link #discard}. {@code list} must then
+   * return only keys that the KMS has stored durably.
    */
   default Duration consistencyDelay() {
     return Duration.ZERO;
   }
 
   /**
-   * Signs a message with exactly this key. Called on the threads of the application: sends at most
-   * one request if it succeeds, and holds no lock meanwhile. A server should receive only the
-   * {@linkplain SigningAlgorithm#digest digest}. If the KMS is unavailable, Latchkey repeats the
-   * call once, unless the call took a second or more.
+   * Signs a message with exactly this key. This method runs on the application's threads, so a
+   * successful call must send at most one request, and must not hold a lock while it waits. Send
+   * the server only the message's {@linkplain SigningAlgorithm#digest digest}, if the algorithm
+   * allows that. If the KMS is unavailable, Latchkey repeats the call once, unless the call took a
+   * second or more.
    *
    * @return the signature, as {@link SigningAlgorithm#newSignature()} verifies it
    */
   byte[] sign(KeysetId keyset, SigningKey key, byte[] message);
 
   /**
-   * The keys of a keyset that exist in the KMS and fit an algorithm, oldest first, whichever
-   * instance created them.
+   * Returns the keys that the KMS has for a keyset and an algorithm, oldest first. The list
+   * includes the keys that other instances have created.
    *
-   * <p>Latchkey replaces a key that is missing here. If the KMS cannot say with authority which
-   * keys exist, this method throws.
+   * <p>Latchkey replaces a key that is missing from the list. Therefore, throw an exception if you
+   * cannot be sure that the list is complete.
    */
   List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm);
 
   /**
-   * Like {@link #list(KeysetId, SigningAlgorithm)}, but current only for some keys. Called at each
-   * refresh. Override it if a search is expensive: look up those keys, and take the others from an
-   * earlier search.
+   * Returns the same list as {@link #list(KeysetId, SigningAlgorithm)}, but only the entries of the
+   * {@code known} keys have to be up to date. Latchkey calls this method at each refresh. Override
+   * it if listing all keys is expensive: look up the known keys, and take the other entries from an
+   * earlier listing.
    *
-   * @param known the keys that Latchkey asks about, some of which may be those of another KMS
+   * @param known the keys whose current state Latchkey needs; some of them may belong to another
+   *     KMS
    */
   default List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm, List<SigningKey> known) {
     return list(keyset, algorithm);
   }
 
   /**
-   * Destroys a key permanently, and verifies the result. If the key no longer exists, only reports
-   * that. Any instance can repeat it after a crash.
+   * Destroys a key permanently, and verifies the result. If the key no longer exists, the call
+   * still succeeds, so that any instance can repeat it after a crash.
    *
-   * @param needed keys that may still sign, and that must not be destroyed with it
+   * @param needed keys that may still sign, and that must not be destroyed together with {@code
+   *     key}
    * @return what was verified, including whether the key could be exported
-   * @throws OperatorNeededException if an operator must do a part of it, or it has to wait
+   * @throws OperatorNeededException if an operator must do a part of the destruction, or if the
+   *     destruction has to wait
    */
   Erased destroy(KeysetId keyset, SigningKey key, List<SigningKey> needed);
 
   /**
-   * Like {@link #destroy(KeysetId, SigningKey, List)}, for a KMS that cannot verify every
-   * destruction.
+   * Destroys a key as {@link #destroy(KeysetId, SigningKey, List)} does. Override this method if
+   * the application cannot always verify that the KMS has destroyed a key.
    *
-   * @param onTrust whether an operator has confirmed what the application cannot verify
+   * @param onTrust whether an operator has confirmed the destruction, so that it needs no
+   *     verification
    */
   default Erased destroy(
       KeysetId keyset, SigningKey key, List<SigningKey> needed, boolean onTrust) {
@@ -118,10 +129,10 @@ public interface SigningKeys {
    *
    * @param publicKey null if the KMS does not show it while the key is disabled
    * @param createdAt null if it is unknown
-   * @param disabled why the key does not sign, and on a second line how to undo that; null if it
-   *     signs
-   * @param exportable why its private half can leave the KMS, and on a second line the fix; null if
-   *     it cannot
+   * @param disabled a message that says why the key cannot sign, with the fix on a second line;
+   *     null if the key can sign
+   * @param exportable a message that says why the private key can be exported from the KMS, with
+   *     the fix on a second line; null if it cannot be exported
    */
   record Listed(
       String reference,
@@ -130,7 +141,10 @@ public interface SigningKeys {
       @Nullable String disabled,
       @Nullable String exportable) {
 
-    /** Whether this entry describes the given key, as far as the KMS shows. */
+    /**
+     * Returns whether this entry describes the given key. If the entry has no public key, only the
+     * references are compared.
+     */
     public boolean is(SigningKey key) {
       return reference.equals(key.reference())
           && (publicKey == null

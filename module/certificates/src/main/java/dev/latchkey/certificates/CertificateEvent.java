@@ -10,13 +10,13 @@ import java.util.List;
  */
 public sealed interface CertificateEvent {
 
-  /** The name of the SSL bundle. */
+  /** Returns the name of the SSL bundle. */
   String certificate();
 
   /**
    * A new certificate with a new key is in use.
    *
-   * @param serial its serial number, as Vault writes it
+   * @param serial its serial number, in Vault's format
    * @param previousSerial the serial number of the certificate that it replaces
    */
   record CertificateRenewed(
@@ -34,17 +34,17 @@ public sealed interface CertificateEvent {
   record CertificateExpired(String certificate, String serial) implements CertificateEvent {}
 
   /**
-   * The bundle trusts other issuers than before.
+   * The set of issuers that the bundle trusts has changed.
    *
-   * @param added the subject and serial number of each issuer that is trusted now
-   * @param removed the same of each issuer that is no longer trusted
+   * @param added the subject and serial number of each newly trusted issuer
+   * @param removed the subject and serial number of each issuer that is no longer trusted
    */
   record TrustChanged(String certificate, List<String> added, List<String> removed)
       implements CertificateEvent {}
 
   /**
-   * Reading the issuers of a mount failed; the bundle trusts those that were read last. Published
-   * once for each new reason.
+   * Latchkey could not read the issuers of a PKI engine, so the bundle keeps trusting the issuers
+   * that were read last. Published once for each new reason.
    *
    * @param problem what failed, and how to fix it
    */

@@ -1,4 +1,4 @@
-/** SSL bundles whose TLS certificates renew themselves, and their events. */
+/** SSL bundles whose TLS certificates Latchkey renews, and their events. */
 @NullMarked
 package dev.latchkey.certificates;
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the keys in use may lag behind the store.
+ * Shows how recently an instance has confirmed that its keys are the newest in the store.
  *
  * @deprecated use {@link dev.latchkey.key.rotation.KeysetStatus.Freshness}
  */

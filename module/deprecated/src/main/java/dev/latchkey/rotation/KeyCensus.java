@@ -13,7 +13,10 @@ import dev.latchkey.keyset.KeysetId;
 @SuppressWarnings("FunctionalInterfaceMethodChanged") // the same method, with the former type of ID
 public interface KeyCensus extends KeyReferences {
 
-  /** Counts what is still encrypted with a key; 0 for keysets other than those you count. */
+  /**
+   * Counts the items that are still encrypted with a key. Return 0 for a keyset that your data does
+   * not use.
+   */
   long count(KeysetId keyset, long keyId);
 
   @Override

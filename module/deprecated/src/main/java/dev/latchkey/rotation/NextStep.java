@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next step of a keyset.
+ * The next change that Latchkey will make to a keyset, such as a rotation.
  *
  * @deprecated use {@link dev.latchkey.key.rotation.KeysetStatus.NextStep}
  */
@@ -22,7 +22,7 @@ public record NextStep(
     NONE
   }
 
-  /** Whether the step is due now. */
+  /** Returns whether the step is due at this time of the store's clock, and is not blocked. */
   public boolean isDue(Instant storeNow) {
     return action != Action.NONE && blockedBy == null && at != null && !storeNow.isBefore(at);
   }

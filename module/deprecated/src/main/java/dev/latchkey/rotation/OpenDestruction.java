@@ -3,7 +3,7 @@ package dev.latchkey.rotation;
 import java.util.List;
 
 /**
- * What the destruction of a key waits for.
+ * Explains why the destruction of a key is not complete, and how to complete it.
  *
  * @deprecated use {@link dev.latchkey.key.rotation.KeysetStatus.OpenDestruction}
  */

@@ -20,14 +20,15 @@ import java.util.Map;
 
 /**
  * The keys of a keyset for JJWT 0.12 or later. JJWT still writes and validates headers and claims;
- * only the signature is Latchkey's. Inject it with {@code @RotatingKey("tokens") JjwtKeys keys}:
+ * Latchkey only computes and verifies the signature. Inject this type with
+ * {@code @RotatingKey("tokens") JjwtKeys keys}:
  *
  * <pre>{@code
  * String token = keys.sign(Jwts.builder().subject(name));
  * Claims claims = keys.parser().build().parseSignedClaims(token).getPayload();
  * }</pre>
  *
- * <p>It is thread-safe, and stays valid while the keys rotate.
+ * <p>An instance is thread-safe, and stays valid while the keys rotate.
  *
  * @since 0.1
  */
@@ -72,8 +73,9 @@ public final class JjwtKeys {
   }
 
   /**
-   * Signs a token with the active key, in place of {@code signWith(key).compact()}. This replaces
-   * the builder's key, and its {@code kid} if the active key has one.
+   * Signs a token with the active key, in place of {@code signWith(key).compact()}. A key that you
+   * have set on the builder is replaced. If the active key has a {@code kid}, the builder's {@code
+   * kid} header is replaced too.
    *
    * @return the token in compact form
    * @throws LatchkeyException if the keyset cannot sign, as during an outage of its KMS. It is not

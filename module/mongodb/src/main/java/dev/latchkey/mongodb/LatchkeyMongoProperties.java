@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     field, the username is spring.mongodb.username.
  * @param passwordField Field of the secret that holds the password.
  * @param drain How long transactions, cursors and change streams may continue after the credentials
- *     rotate. With a lease, at most a third of the credentials' maximum lifetime.
+ *     rotate. For leased credentials, this time is limited to a third of their maximum lifetime.
  */
 @ConfigurationProperties(LatchkeyMongoProperties.PREFIX)
 record LatchkeyMongoProperties(

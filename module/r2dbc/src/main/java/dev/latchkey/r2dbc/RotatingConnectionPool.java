@@ -16,8 +16,9 @@ import reactor.pool.PoolBuilder;
 import reactor.pool.PooledRefMetadata;
 
 /**
- * A pool that retires its connections after a rotation, once the new login works: idle ones
- * immediately, and the others when they are returned. Its limits for idle time and lifetime still
+ * An R2DBC pool that replaces its connections after the credentials have rotated. Once a login with
+ * the new credentials has succeeded, the pool closes its old idle connections immediately, and the
+ * other old connections when they are returned. The pool's limits for idle time and lifetime still
  * apply.
  *
  * @since 0.1
@@ -35,7 +36,8 @@ public final class RotatingConnectionPool extends ConnectionPool implements Disp
    *
    * @param factory a {@link RotatingConnectionFactory} with the same credentials, or a decorator of
    *     one
-   * @param settings sets sizes and limits; Latchkey sets the connection factory and the customizer
+   * @param settings configures the pool's sizes and limits; Latchkey sets the connection factory
+   *     and the customizer
    */
   public static RotatingConnectionPool of(
       ConnectionFactory factory,

@@ -14,7 +14,7 @@ public record Census(Map<Long, Long> counts, long unknown) {
     counts = Map.copyOf(counts);
   }
 
-  /** How many ciphertexts are encrypted with a key. */
+  /** Returns how many ciphertexts are encrypted with a key. */
   public long under(long keyId) {
     return counts.getOrDefault(keyId, 0L);
   }

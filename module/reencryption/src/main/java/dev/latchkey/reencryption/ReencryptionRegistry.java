@@ -1,8 +1,9 @@
 package dev.latchkey.reencryption;
 
 /**
- * Registers data that an application finds only while it runs, such as a table that it creates.
- * Inject this bean, and register the data before anything is written to it.
+ * Registers encrypted data that is not known at startup, such as a table that the application
+ * creates later, so that Latchkey counts and re-encrypts that data. Inject this bean, and register
+ * the data before anything is written to it.
  *
  * @since 0.1
  */

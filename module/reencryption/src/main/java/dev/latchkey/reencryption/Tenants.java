@@ -15,10 +15,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares the tenants whose rows counting and re-encryption visit. Latchkey needs it where one
- * connection does not show all rows: behind a routing data source, with Hibernate's multi-tenancy,
- * or under row-level security. As a bean, it applies to the {@link JdbcColumn} of every {@link
- * Reencryption} bean and to all encrypted attributes.
+ * Tells Latchkey how to reach the rows of each tenant when it counts or re-encrypts rows. Declare
+ * the tenants if one connection does not show all rows: behind a routing data source, with
+ * Hibernate's multi-tenancy, or under row-level security. A {@code Tenants} bean applies to the
+ * {@link JdbcColumn} of every {@link Reencryption} bean and to all encrypted attributes.
  *
  * <pre class="code">
  * &#064;Bean
@@ -45,11 +45,12 @@ public final class Tenants {
   }
 
   /**
-   * Tenants that the data source distinguishes by the state of the thread.
+   * Declares tenants that the data source selects by the state of the current thread, such as a
+   * {@code ThreadLocal}.
    *
    * @param names all tenants that have rows, including inactive ones; called for each count and run
-   * @param runAs runs a task as a tenant before it returns, for example with a {@code ThreadLocal}
-   *     set; may be called on several threads at the same time
+   * @param runAs selects the given tenant, runs the task, and returns only when the task is
+   *     complete; may be called on several threads at the same time
    */
   public static Tenants of(
       Supplier<? extends Collection<String>> names, BiConsumer<String, Runnable> runAs) {
@@ -57,8 +58,8 @@ public final class Tenants {
   }
 
   /**
-   * Tenants that a statement selects at the start of each transaction, such as {@code select
-   * set_config('app.tenant', ?, true)}.
+   * Declares tenants that a statement selects at the start of each transaction, such as {@code
+   * select set_config('app.tenant', ?, true)}.
    *
    * @param names all tenants that have rows, including inactive ones; called for each count and run
    */
@@ -68,8 +69,8 @@ public final class Tenants {
   }
 
   /**
-   * Declares that all routes of the data source hold the same rows, such as a primary and its
-   * replicas. Latchkey uses the default route, which must lead to the primary.
+   * Declares that all targets of a routing data source hold the same rows, as a primary database
+   * and its replicas do. Latchkey uses the default target, which must be the primary database.
    */
   public static Tenants sameRows() {
     return new Tenants(/* names= */ null, (tenant, task) -> task.run(), /* setup= */ null);
@@ -79,7 +80,9 @@ public final class Tenants {
   @FunctionalInterface
   public interface TransactionSetup {
 
-    /** Prepares the transaction. Its effect must end with the transaction. */
+    /**
+     * Selects the tenant on this connection. The selection must end with the current transaction.
+     */
     void select(String tenant, Connection connection) throws SQLException;
   }
 

@@ -1,4 +1,4 @@
-/** Opens the sealed file and the master key from properties. */
+/** Reads the sealed file and the master key that the application's properties name. */
 @NullMarked
 package dev.latchkey.sealed;
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The contract of a client for which Spring Boot has connection details. */
+/**
+ * Tests a {@code SecretClient} for which Spring Boot has a {@code ConnectionDetails} type. Adds one
+ * test to {@link SecretClientContract}: such a bean takes precedence over the secret.
+ */
 public abstract class ConnectionDetailsContract extends SecretClientContract {
 
   /** Adds a bean with the server's address and these credentials, as Testcontainers does. */

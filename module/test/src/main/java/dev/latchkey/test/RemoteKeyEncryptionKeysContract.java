@@ -10,8 +10,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of key-encryption keys on a server, which limits the size of a request and may be
- * unavailable. Run it against a server or a stub that has the limits of the real one.
+ * Tests {@code KeyEncryptionKeys} that call a server, and adds a large keyset and an outage to
+ * {@link KeyEncryptionKeysContract}. Run the tests against the real server, or against a stub that
+ * limits the size of a request in the same way.
  */
 public abstract class RemoteKeyEncryptionKeysContract extends KeyEncryptionKeysContract {
 

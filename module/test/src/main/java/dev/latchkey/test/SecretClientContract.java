@@ -22,9 +22,10 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * The contract of every client that logs in with a rotating secret. Usernames are random, so that a
- * server can be shared. Clients for which Spring Boot has connection details pass {@link
- * ConnectionDetailsContract} instead. Requires {@code spring-boot-test}.
+ * Tests that a client logs in correctly with a rotating secret. Extend this class for your {@code
+ * SecretClient}, or extend {@link ConnectionDetailsContract} if Spring Boot has connection details
+ * for the client. Usernames are random, so that tests can share a server. Requires {@code
+ * spring-boot-test}.
  */
 public abstract class SecretClientContract {
 
@@ -43,38 +44,47 @@ public abstract class SecretClientContract {
 
   private final String users = "u" + UUID.randomUUID().toString().substring(0, 8);
 
-  /** Prefix of the client's properties, such as {@code latchkey.redis}. */
+  /** Returns the prefix of the client's properties, such as {@code latchkey.redis}. */
   protected abstract String prefix();
 
   /** Adds the auto-configurations and the server's address, but no credentials and no secret. */
   protected abstract ApplicationContextRunner application(ApplicationContextRunner runner);
 
-  /** Lets the server accept a new user. */
+  /** Creates a user on the server. */
   protected abstract void allow(String username, String password) throws Exception;
 
-  /** Lets the server reject the logins of a user. */
+  /** Makes the server reject further logins of a user. */
   protected abstract void revoke(String username) throws Exception;
 
   /** Logs in with the application's client on a new connection, and fails if that is rejected. */
   protected abstract void login(ApplicationContext context) throws Exception;
 
-  /** Spring Boot's own property with this password, such as {@code spring.mail.password=...}. */
+  /**
+   * Returns the setting with which Spring Boot itself would give the client this password, such as
+   * {@code spring.mail.password=...}.
+   */
   protected abstract String ownPassword(String password);
 
-  /** Whether {@link #ownPassword} next to a secret fails startup. If not, the secret must win. */
+  /**
+   * Returns whether startup fails if both {@link #ownPassword} and a secret are set. If this is
+   * false, the client must use the secret.
+   */
   protected boolean refusesOwnPassword() {
     return true;
   }
 
-  /** Whether a rejected login is retried immediately. If not, a later login must succeed. */
+  /**
+   * Returns whether the client retries a rejected login immediately. If this is false, a later
+   * login must succeed.
+   */
   protected boolean retriesRejectedLogin() {
     return true;
   }
 
   /**
-   * Whether the client must report rejected and accepted logins to its secret, as {@code
-   * RotatingCredentials.login} does. One that only refreshes the secret does not recover if the
-   * server loses a leased user, and its rejected logins are not in the status.
+   * Returns whether the client reports rejected and accepted logins to its secret, as {@code
+   * RotatingCredentials.login} does. A client that only refreshes the secret does not recover if a
+   * leased user is dropped from the server, and the status does not show its rejected logins.
    */
   protected boolean reportsLogins() {
     return false;

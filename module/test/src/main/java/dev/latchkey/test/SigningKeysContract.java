@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link SigningKeys}. Each test uses keysets of its own, so all tests can share a
- * KMS.
+ * Tests an implementation of {@link SigningKeys}. Each test uses keysets of its own, so all tests
+ * can share a KMS.
  *
  * @since 0.1
  */
@@ -37,15 +37,17 @@ public abstract class SigningKeysContract extends OperatorContract {
 
   private final KeysetId keyset = newKeyset();
 
-  /** The signing keys to test. A test calls this method several times, for the same KMS. */
+  /** Returns the signing keys to test. A test calls this method several times, for the same KMS. */
   protected abstract SigningKeys keys();
 
-  /** The algorithms to try if the KMS supports them. Large RSA keys take seconds to create. */
+  /**
+   * Returns the algorithms to test if the KMS supports them. Large RSA keys take seconds to create.
+   */
   protected Stream<SigningAlgorithm> algorithms() {
     return Stream.of(SigningAlgorithm.values());
   }
 
-  /** Whether the KMS signs an empty message. If it does not, it must refuse the message. */
+  /** Returns whether the KMS signs an empty message. If it does not, it must refuse the message. */
   protected boolean signsEmptyMessage(SigningAlgorithm algorithm) {
     return true;
   }

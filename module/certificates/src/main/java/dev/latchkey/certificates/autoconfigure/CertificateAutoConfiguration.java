@@ -42,8 +42,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Auto-configuration of SSL bundles whose certificates renew themselves. They are opened while the
- * web server is created, so they depend on no bean of the application.
+ * Auto-configuration of SSL bundles whose certificates Latchkey renews. The web server needs the
+ * bundles while it is created, so they must not depend on the application's beans.
  *
  * @since 0.1
  */

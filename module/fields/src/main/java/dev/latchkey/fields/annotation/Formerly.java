@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * How rows of an {@link Encrypted} attribute were encrypted earlier. Name only what was different.
+ * Describes how the existing rows of an {@link Encrypted} attribute were encrypted, so that they
+ * stay readable after you change the attribute. Set only the elements whose values were different.
  *
  * <pre class="code">
  * &#064;Encrypted(
@@ -32,10 +33,10 @@ public @interface Formerly {
   /** Name of the earlier keyset, which must still be configured. */
   String keyset() default UNCHANGED;
 
-  /** The earlier table and column, such as {@code customer.iban}. */
+  /** The table and column that the ciphertexts were written for, such as {@code customer.iban}. */
   String context() default UNCHANGED;
 
-  /** The attribute that identified the row, or {@link #UNBOUND}. */
+  /** The earlier value of {@link Encrypted#bindTo}, or {@link #UNBOUND} if there was none. */
   String bindTo() default UNCHANGED;
 
   /**

@@ -12,15 +12,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param acceptPlaintext Whether all encrypted columns also read values that are not encrypted,
  *     such as the seed data of tests.
- * @param plaintext How single columns treat unencrypted values: 'refuse' fails when it reads
- *     plaintext, 'accept' reads plaintext too and writes ciphertext, and 'write' reads both and
- *     writes only plaintext. Each key names a table and a column, such as customer.email. Overrides
- *     the annotation.
+ * @param plaintext How a column treats unencrypted values, by its table and name, such as
+ *     customer.email. With 'refuse', reading plaintext fails. With 'accept', the application reads
+ *     plaintext and ciphertext, and writes ciphertext. With 'write', it reads both, and writes
+ *     plaintext. Overrides the annotation.
  * @param readBack Whether saved rows are read back before the commit if the database may have
  *     changed their ciphertexts, for example in a trigger that Latchkey cannot see.
- * @param countInterval Least time between two counts of a column's rows in the background, which
- *     find plaintext, unusable keys and missing indexes. Each count reads at most 25,000 rows. Set
- *     to 0 to turn these counts off on this instance.
+ * @param countInterval Minimum time between two background checks of an encrypted column. A check
+ *     reads at most 25,000 rows, and counts the rows that are plaintext, need an unusable key, or
+ *     lack their blind index. Set to 0 to disable these checks on this instance.
  */
 @ConfigurationProperties("latchkey.fields")
 public record FieldProperties(
