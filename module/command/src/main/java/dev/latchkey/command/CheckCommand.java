@@ -305,17 +305,9 @@ final class CheckCommand implements Callable<Integer> {
       throw new LatchkeyException(
           "permission denied",
           "Add these lines to the policy, or write all of it with `%s`:\n%s"
-              .formatted(writePolicy(), String.join("\n", missing)));
+              .formatted(
+                  PolicyName.commandToWrite(project, namespace), String.join("\n", missing)));
     }
-  }
-
-  /** Only the user knows the name of a policy that was set up by hand. */
-  private String writePolicy() {
-    ConfigurableEnvironment environment = project.environment();
-    return project
-        .advice()
-        .forVaultAmong(ConfiguredPolicies.in(environment).getOrDefault("application", ""))
-        .writePolicy(PolicyName.recordedIn(environment, project).orElse("NAME"), namespace);
   }
 
   private void check(String subject, Supplier<String> probe) {

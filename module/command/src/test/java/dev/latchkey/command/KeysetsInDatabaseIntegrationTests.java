@@ -134,7 +134,7 @@ class KeysetsInDatabaseIntegrationTests {
 
     shop.variables.put("SPRING_DATASOURCE_PASSWORD", PASSWORD);
 
-    assertThat(shop.ok("encrypt-column")).contains("Counting without keyset", "1 plain");
+    assertThat(shop.ok("encrypt-column")).contains("Only --apply needs the keys", "1 plain");
     assertThat(shop.fails("encrypt-column --apply")).contains("No master key");
     assertThat(shop.fails("backup recover --apply --force", backup)).contains("master key");
   }

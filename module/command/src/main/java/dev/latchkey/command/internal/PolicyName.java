@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,24 @@ public record PolicyName(String application) {
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse("application"));
+  }
+
+  /**
+   * Returns the command that writes the policy of the selected profiles to Vault. Only the user
+   * knows the name of a policy that was set up by hand.
+   */
+  public static String commandToWrite(Project project, String namespace) {
+    ConfigurableEnvironment environment = project.environment();
+    String policies;
+    try {
+      policies = ConfiguredPolicies.in(environment).getOrDefault("application", "");
+    } catch (RuntimeException ex) {
+      policies = ""; // the printed command reports the cause
+    }
+    return project
+        .advice()
+        .forVaultAmong(policies)
+        .writePolicy(recordedIn(environment, project).orElse("NAME"), namespace);
   }
 
   /** Returns the name that one of the active profiles already has. */

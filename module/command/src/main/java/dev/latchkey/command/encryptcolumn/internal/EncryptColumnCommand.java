@@ -154,7 +154,9 @@ public final class EncryptColumnCommand implements Callable<Integer> {
               new Rollout(
                   Rollout.quotedFor(database, attributes),
                   database,
-                  backend == null ? null : new StoredKeysets(environment, backend, database),
+                  backend == null
+                      ? null
+                      : new StoredKeysets(project, environment, backend, database),
                   environment,
                   new Rollout.Options(apply, concurrently, withPause),
                   this::report),
@@ -187,8 +189,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     SiblingColumns.warnings(project).forEach(each -> console.line("%nWarning: %s", each));
     if (!outcome.isDone() && (decrypt || removed != null)) {
       console.line(
-          "%nThe command exits with 1 until the work that it lists above is done%s.",
-          outcome.next() == null ? "" : ", and its statements have run");
+          "%nThe work that is listed above remains to be done%s. Until then, the command exits with 1.",
+          outcome.next() == null ? "" : ", including its statements");
     } else if (!outcome.isDone() && outcome.next() != null && !apply) {
       explainExitCode(attributes);
     }
@@ -216,7 +218,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       return rollout.decrypt();
     }
     report(
-        "The command cannot judge all JPQL, such as subqueries, nor queries that code builds. Start the application before you deploy: it logs each @Query that will fail.");
+        "The command cannot check subqueries and some other JPQL, or queries that your code builds. Start the application before you deploy: it logs each @Query that will fail.");
     return rollout.encrypt(ofStore);
   }
 
@@ -247,11 +249,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
 
   private void explainExitCode(List<AttributeDescription> attributes) {
     console.line(
-        "%nThe command has succeeded. It exits with 1 because the %s not run yet.",
-        migration == null ? "statements above have" : "saved migration has");
+        "%nThe %s to run on this database. Until then, the command exits with 1.",
+        migration == null ? "statements above still have" : "saved migration still has");
     if (migration == null) {
       console.line(
-          "If you have already saved them for another environment, that migration applies them here too.");
+          "If you have already saved the statements as a migration for another environment, deploy that migration here too.");
     }
     if (attributes.stream().anyMatch(each -> !each.refusedMethods().isEmpty())) {
       console.line("Before you deploy, change the repository methods that the report names.");
@@ -276,7 +278,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
         throw ex;
       }
       console.line(
-          "Counting without keysets, which only --apply needs: %s",
+          "The store could not be opened (%s). Only --apply needs the keys.",
           String.valueOf(ex.getMessage()));
       return null;
     }

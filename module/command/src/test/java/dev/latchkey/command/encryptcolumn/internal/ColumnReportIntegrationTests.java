@@ -409,7 +409,9 @@ class ColumnReportIntegrationTests extends ClubProject {
 
     assertThat(decrypted.out())
         .contains("Decrypted 1", "has ciphertext in 1 of", "--latchkey.action=decrypt")
-        .contains("exits with 1 until the work that it lists above is done");
+        .contains(
+            "The work that is listed above remains to be done",
+            "Until then, the command exits with 1");
     assertThat(decrypted.code()).isOne();
   }
 

@@ -65,7 +65,7 @@ class PauseIntegrationTests extends ClubProject {
             "Saved to",
             "email=accept",
             "Keep writes to club_member.email paused",
-            "Free space for club_member")
+            "Table club_member needs free space")
         .doesNotContain("=write", "Plaintext.WRITE");
     assertThat(Files.readAllLines(project.resolve(FILE)).get(2)).contains("to zero", "way back");
     jdbc.execute("insert into club_member values (6, 'Rene@a')");

@@ -19,10 +19,12 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
   Stream<String> lines(Predicate<AttributeDescription> hasModeProperty) {
     List<String> lines = new ArrayList<>(pause.space());
     if (pause.createsStore()) {
-      lines.add("If the keysets' table has existed before, restore it.");
+      lines.add(
+          "The migration creates the table for keys. If you had that table before, restore it instead.");
     }
     if (plan.takesTextForValues(Stage.ENCRYPT)) {
-      lines.add("If other code has encrypted these rows, declare @Formerly(converter).");
+      lines.add(
+          "If a converter has already encrypted these rows, name it in @Formerly(converter=...).");
     }
     plan.before(Stage.ENCRYPT)
         .filter(each -> each.mode() != Plaintext.ACCEPT)
@@ -30,11 +32,11 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
         .forEach(each -> lines.add(RolloutPlan.toAccept(each, pause)));
     lines.add("");
     lines.add(
-        "Next, read the migration's comments, and test your queries: startup logs each failing @Query.");
+        "Next, read the migration's comments. Start the application locally: it logs each @Query that will fail.");
     lines.add(
         "Scale to zero, turn off automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
     step(
-        "Back up the keys:",
+        "Back up the new keys:",
         Stream.of(plan.action("backup") + " --latchkey.output=DIRECTORY"),
         lines);
     step(
@@ -42,15 +44,15 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
         keysets().map(each -> plan.request(each, false)),
         lines);
     step(
-        "Erase the old plaintext, outside a transaction (locks the table):",
+        "Erase the old plaintext, outside a transaction. This locks the table:",
         Ddl.statements(plan.rewrites()).stream().map(each -> each + ";"),
         lines);
     step(
-        "Once all rows are encrypted:",
+        "Once all rows are encrypted, stop accepting plaintext:",
         plan.before(Stage.REFUSE).map(RolloutPlan::toRefuse),
         lines);
     step(
-        "Optional, once every environment refuses plaintext, and needs no way back:",
+        "Optional: drop these indexes once no environment accepts plaintext or needs a rollback:",
         plan.all().flatMap(each -> each.leftovers().statements().stream()).map(each -> each + ";"),
         lines);
     return lines.stream().map(Lines::inOneLine);
@@ -64,12 +66,12 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
 
   private String pausedWrites() {
     return plan.all().flatMap(TablePlan::alteredIndexes).findAny().isPresent()
-        ? ". Keep all writes paused until success"
+        ? ". Keep all writes paused until each command has succeeded"
         : plan.all()
             .flatMap(TablePlan::uniqueAfterRun)
             .map(each -> each.attribute().toString())
             .reduce((first, second) -> first + ", " + second)
-            .map(". Keep writes to %s paused until success"::formatted)
+            .map(". Keep writes to %s paused until reencrypt has succeeded"::formatted)
             .orElse("");
   }
 

@@ -259,13 +259,15 @@ public final class Rollout {
         throw ex;
       }
       out.detail(
-          "Counting without keyset %s, which only --apply needs. This is normal if the keyset is new (%s)",
+          "Keyset %s could not be read (%s). This is normal for a new keyset, which the application creates at startup. Only --apply needs the keys.",
           keyset, String.valueOf(ex.getMessage()));
-      if (keysets.needsPolicy()) {
-        out.detail(
-            "  If the keyset is new, write the application's policy again before you deploy.");
-        out.summary().add("Write Vault's policy again for keyset %s.".formatted(keyset));
-      }
+      keysets
+          .commandToWritePolicy()
+          .ifPresent(
+              command ->
+                  out.line(
+                      "If keyset %s is new, the application's policy in Vault does not permit it yet. Once the keyset is in your properties, write the policy again before you deploy:%n    %s",
+                      keyset, command));
       return Optional.empty();
     }
   }

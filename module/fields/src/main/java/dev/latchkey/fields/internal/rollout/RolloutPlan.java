@@ -221,8 +221,8 @@ final class RolloutPlan {
 
   static String toRefuse(Position column) {
     return column.attribute().encryption().plaintext() == Plaintext.REFUSE
-        ? "Remove " + column.property()
-        : "Remove %s, and plaintext from the annotation of %s"
+        ? "Remove the property " + column.property()
+        : "Remove the property %s, and remove 'plaintext' from the annotation of %s"
             .formatted(column.property(), column.attribute().name());
   }
 
