@@ -64,17 +64,17 @@ final class ImportedKeys {
               .orElse(
                   Optional.of(
                       "a property of the import has a placeholder that only the application resolves"));
-      return "imported by the first startup"
+      return "will be imported by the first startup"
           + obstacle
               .map("; whether that will succeed is not checked: "::concat)
               .orElseGet(() -> remarks(doubts));
     }
     return !store.type().equals("file") && isInEmbeddedStore()
-        ? ("created by the first startup, with other keys than the embedded store has, which is"
+        ? ("will be created by the first startup, with other keys than the embedded store has, which is"
                 + " right if that store is for development. Only if its keys protect data of this"
                 + " environment, set %s.import-from")
             .formatted(prefix())
-        : "created by the first startup";
+        : "will be created by the first startup";
   }
 
   /**

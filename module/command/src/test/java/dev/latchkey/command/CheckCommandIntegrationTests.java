@@ -232,7 +232,7 @@ class CheckCommandIntegrationTests {
 
     assertThat(Run.in(project, "check").out())
         .contains("its remaining life is unknown", "path \"sys/capabilities-self\"")
-        .contains("ok       keyset tokens: created by the first startup", "Problems: 1");
+        .contains("ok       keyset tokens: will be created by the first startup", "Problems: 1");
   }
 
   /** The names are those of an instance, which the command does not know. */

@@ -276,7 +276,7 @@ class CheckCommandTests {
     configure("{latchkey.store.type: memory, latchkey.keysets.orders.template: AES256_GCM}");
 
     assertThat(Run.of("check", "--project", project).out())
-        .contains("ok       keyset orders: created by the first startup");
+        .contains("ok       keyset orders: will be created by the first startup");
   }
 
   @Test

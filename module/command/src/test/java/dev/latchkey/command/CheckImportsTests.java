@@ -48,7 +48,7 @@ class CheckImportsTests {
   @ValueSource(strings = {"file:orders.json", "file-store:old", "file:${user.dir}/orders.json"})
   void acceptsASourceWithTheKeyset(String source) throws IOException {
     assertThat(check("AES256_GCM", source).out().lines())
-        .contains("ok       keyset orders: imported by the first startup", "No problems");
+        .contains("ok       keyset orders: will be imported by the first startup", "No problems");
   }
 
   @ParameterizedTest

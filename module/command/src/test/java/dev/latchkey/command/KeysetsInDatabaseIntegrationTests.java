@@ -66,7 +66,7 @@ class KeysetsInDatabaseIntegrationTests {
 
   @Test
   void checksTheKeysetsAndCreatesNothing() {
-    assertThat(shop.ok("check")).contains("keyset customers: created by the first startup");
+    assertThat(shop.ok("check")).contains("keyset customers: will be created by the first startup");
     assertThat(jdbc.queryForList("select name from latchkey_keysets")).hasSize(1);
 
     jdbc.execute("delete from latchkey_keysets");

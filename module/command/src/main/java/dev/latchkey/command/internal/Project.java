@@ -409,7 +409,8 @@ public final class Project {
 
   private static String describeOpen(
       String type, Function<String, String> describe, ConfigurableEnvironment environment) {
-    String keysets = type.matches("vault|file") ? describe.apply(type) : type;
+    String other = type.equals("jdbc") ? "keysets in the database" : type;
+    String keysets = type.matches("vault|file") ? describe.apply(type) : other;
     SecretStore secrets = SecretStore.of(environment);
     return secrets != SecretStore.file && !type.equals(secrets.name())
         ? "%s; secrets in %s".formatted(keysets, describe.apply(secrets.name()))

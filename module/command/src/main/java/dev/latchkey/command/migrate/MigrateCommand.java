@@ -170,10 +170,10 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private void printDefaults(List<String> locations) {
     if (!locations.isEmpty()) {
-      print("These defaults of variables stay, since a server needs its own values:", locations);
+      print("These secrets stay in your files, since they are only defaults that a server overrides with variables:", locations);
       console.print(
-          ("Once no server uses them, clear their findings in audit: delete them and set the variables in\n"
-                  + "development too, or accept all current findings with `%s`.\n")
+          ("The command audit still reports them. Once no server uses these defaults, delete them, and set the variables\n"
+                  + "in development too. To keep them instead, accept all current findings with `%s`.\n")
               .formatted(project.advice().command("audit", "--write-baseline")));
     }
   }

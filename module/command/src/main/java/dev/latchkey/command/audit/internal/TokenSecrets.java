@@ -50,7 +50,7 @@ public final class TokenSecrets {
     return String.join(
         System.lineSeparator(),
         "If %s signs this application's tokens, import it into a keyset.".formatted(name),
-        "It then rotates, and today's tokens stay valid. See \"Take over a token key\" in the manual:",
+        "Latchkey then rotates the signing key, and existing tokens stay valid. See \"Take over a token key\" in the manual:",
         "  latchkey.keysets.tokens.import-from=" + source,
         "");
   }

@@ -50,15 +50,15 @@ record NextSteps(Project project, Profile profile, Setup setup) {
     } else if (!sealed.isEmpty() && Files.exists(setup.masterKey())) {
       steps.add(
           """
-          Save %s in a password manager. If it is lost, only a backup recovers your data.
-          Give it to the platform as a secret file, and set LATCHKEY_MASTER_KEY_FILE to its path there.
-          If the platform has no secret files, set LATCHKEY_MASTER_KEY to its text.
+          Save the master key %s in a password manager. If you lose it, only a backup recovers your data.
+          Give the key to your servers as a secret file, and set LATCHKEY_MASTER_KEY_FILE to its path there.
+          If your platform cannot mount secret files, set LATCHKEY_MASTER_KEY to the file's content.
           """
               .formatted(setup.masterKey()));
     }
     if (Files.exists(setup.offlineKey())) {
       steps.add(
-          "Move %s to two safe places: no backup opens without it. Never commit or deploy it."
+          "Move %s to two safe places: without this private key, you cannot decrypt your backups. Never commit or deploy it."
               .formatted(setup.offlineKey()));
     }
     return steps;
@@ -68,7 +68,7 @@ record NextSteps(Project project, Profile profile, Setup setup) {
     return setup.text(Profile.VAULT).isEmpty() && setup.text(Profile.SEALED).isEmpty()
         ? "Next, with the variables of this environment, run:\n\n    "
             + project.advice().command("check")
-        : "Next, move the secrets. For those in variables, add --env-file:\n\n    "
+        : "Next, move the secrets from your configuration files to the store. To move those in environment variables too, add --env-file:\n\n    "
             + project.advice().command("migrate");
   }
 }

@@ -26,7 +26,7 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
                 "-path=" + mount("latchkey.store.vault.transit-mount", "transit"),
                 "transit"));
     steps.add(
-        "Later, after all references and keysets are declared, write the policy of the application's login:\n\n    %s\n"
+        "Later, once you have moved the secrets and declared the keysets, write the Vault policy that lets the application use them:\n\n    %s\n"
             .formatted(project.advice().writePolicy(setup.policy(), namespace())));
     steps.addAll(login());
     return steps;
@@ -54,15 +54,15 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
     String mount = mount("latchkey.vault.app-role.app-role-path", "approle");
     String role = "auth/%s/role/%s".formatted(mount, setup.name());
     return List.of(
-        "Then create that login. Skip the first line if `vault auth list` shows %s:\n\n"
+        "Then create the AppRole with which the application logs in. Skip the first line if `vault auth list` shows %s:\n\n"
                 .formatted(mount)
             + vault("auth enable", "-path=" + mount, "approle")
             + vault("write", role, "role_id=" + setup.name(), "token_policies=" + setup.policy())
             + vault("write", "-f", "-field=secret_id", role + "/secret-id"),
         setup.text(Login.SECRET_ID).isEmpty()
-            ? "Give each server the printed secret ID, in the variable for %s."
+            ? "The last command prints a secret ID. Give it to each server, in the variable for %s."
                 .formatted(Login.SECRET_ID_TEXT)
-            : "Put the printed secret ID into %s on each server, readable by the application's user only."
+            : "The last command prints a secret ID. Put it into %s on each server, readable by the application's user only."
                 .formatted(setup.text(Login.SECRET_ID)));
   }
 

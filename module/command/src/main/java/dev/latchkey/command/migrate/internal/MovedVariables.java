@@ -259,8 +259,8 @@ final class MovedVariables {
       text.append(
           list(
               """
-          Deploy these changes with the variables still set. After startup, the application's log compares each
-          with its stored secret. Once it says "equal", remove these variables, and keep all others:
+          Deploy these changes with the variables still set. At startup, the application compares each variable with
+          its stored secret. Once the log says "Comparison: equal", remove these variables, and keep all others:
           """,
               moved.stream().filter(each -> !decrypted.contains(each)).toList()));
       text.append(
@@ -273,8 +273,8 @@ final class MovedVariables {
       text.append(
           """
 
-          Remove a variable only from this application, and keep a copy for rollbacks. With Compose, remove its
-          line under 'environment' too: an empty variable fails startup.
+          Remove the variables only from this application, since others may still need them, and keep a copy for
+          rollbacks. With Docker Compose, also remove their lines under 'environment': an empty variable fails startup.
           """);
       if (HiddenReferences.QUIET_PROFILES.contains(profile)) {
         text.append(

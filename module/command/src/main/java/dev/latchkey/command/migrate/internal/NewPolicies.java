@@ -178,6 +178,6 @@ public final class NewPolicies {
   private static String title(List<Selection> users) {
     return users.stream()
         .map(each -> each.equals(Selection.DEFAULT) ? "of the application" : "with " + each)
-        .collect(Collectors.joining(", and ", "Policy ", ""));
+        .collect(Collectors.joining(", and ", "Vault policy ", ""));
   }
 }
