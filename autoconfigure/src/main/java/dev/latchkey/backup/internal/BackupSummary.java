@@ -58,11 +58,11 @@ public record BackupSummary(
 
   String text() {
     List<String> lines = new ArrayList<>(List.of("Created: " + createdAt, "SHA-256: " + sha256));
-    lines.add("Encrypted for: key " + recipient);
+    lines.add("Encrypted for: backup key " + recipient);
     keysets.forEach((name, keys) -> lines.add("Keys of %s: %s".formatted(name, text(keys))));
     lines.add("Secrets: " + (secrets.isEmpty() ? "none" : Printable.names(secrets)));
     leftOut.forEach(each -> lines.add("Left out: " + Printable.text(each.replaceAll("\\R", " "))));
-    lines.add("A backup cannot see a secret whose path is computed while the application runs.");
+    lines.add("If your code computes the path of a secret at run time, the backup does not include that secret.");
     return String.join("\n", lines);
   }
 

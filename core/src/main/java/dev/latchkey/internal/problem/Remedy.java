@@ -99,7 +99,7 @@ public record Remedy(
     return Stream.of(
             Stream.of((waits ? "Wait: " : "") + text),
             commands.stream().map("Run `%s`."::formatted),
-            requests.stream().map("Send %s."::formatted),
+            requests.stream().map("Send %s to the rotation endpoint."::formatted),
             risks.stream().map("Risk: %s"::formatted))
         .flatMap(each -> each)
         .collect(Collectors.joining(" "))

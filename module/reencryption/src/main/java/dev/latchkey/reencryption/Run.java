@@ -279,7 +279,7 @@ final class Run<I> {
         read,
         reencrypted,
         decrypts ? "decrypted" : "re-encrypted",
-        earlier == 0 ? "" : " now and %s with earlier columns".formatted(earlier),
+        earlier == 0 ? "" : " now and %s earlier (together with another column)".formatted(earlier),
         overtaken,
         failed,
         rest);

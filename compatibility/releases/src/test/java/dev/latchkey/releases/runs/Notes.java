@@ -34,7 +34,7 @@ record Notes(Path store, List<String> urls) {
 
   /** Versions differ in which pass writes a value. */
   private static final Pattern WRITTEN =
-      Pattern.compile("(\\d+)( \\S+) now and (\\d+) with earlier columns");
+      Pattern.compile("(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\(together with another column\\))");
 
   /** Creates a database, and returns its URL. */
   static String inPostgres(String name) {

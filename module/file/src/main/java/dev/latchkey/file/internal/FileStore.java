@@ -152,7 +152,7 @@ public final class FileStore implements Connection, StoreOnDisk {
   public void announceForDevelopment() {
     secrets.doNotWarn();
     logger.info(
-        "Using the {} for development. To deploy, set latchkey.vault.uri, or use a master key",
+        "Using the {} for development. Before you deploy, set up a store for production with `latchkey init`",
         file);
   }
 

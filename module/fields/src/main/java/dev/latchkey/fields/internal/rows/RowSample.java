@@ -106,7 +106,7 @@ public final class RowSample {
       var keys = column.declared().keysets().get(0); // its run also fills the index
       logger.warn(
           "{} of {} sampled rows of {} have no blind index yet, so a unique"
-              + " constraint on the index does not see them{}",
+              + " constraint cannot prevent duplicates of their values{}",
           first.unindexed,
           first.read,
           column,

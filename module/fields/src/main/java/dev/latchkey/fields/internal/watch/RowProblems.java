@@ -121,7 +121,7 @@ final class RowProblems {
               rows.count(),
               what)
           .send(Request.reencrypt())
-          .risking("The run must be repeated if an instance still writes plaintext.");
+          .risking("If an instance still writes plaintext, you have to re-encrypt again afterwards.");
     }
     ProblemKind.Finding found =
         (SomeRows.areStrays(rows.count(), sound) ? PLAINTEXT_STRAY : PLAINTEXT_REFUSED)
