@@ -5,6 +5,7 @@ import dev.latchkey.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.vault.VaultException;
 import org.springframework.vault.support.VaultToken;
@@ -64,17 +65,16 @@ final class LoginBackoff {
     } catch (VaultException ex) {
       if (ex.getCause() instanceof RestClientResponseException response
           && VaultAnswer.of(response).isFinal()) {
-        rejection =
-            new Rejection(
-                ex, credentials, at, delayAfter(previous, credentials, VaultAnswer.of(response)));
+        Duration delay = delayAfter(previous, credentials, VaultAnswer.of(response));
+        rejection = new Rejection(ex, response.getStatusCode().value(), credentials, at, delay);
       }
       throw ex;
     }
   }
 
-  /** Whether Vault has rejected a login since the last one that succeeded. */
-  boolean isRejected() {
-    return rejection != null;
+  /** Returns the HTTP status if Vault has rejected a login since the last one that succeeded. */
+  Optional<Integer> rejectedWith() {
+    return Optional.ofNullable(rejection).map(Rejection::status);
   }
 
   private Duration delayAfter(@Nullable Rejection previous, int credentials, VaultAnswer answer) {
@@ -94,5 +94,6 @@ final class LoginBackoff {
    *
    * @param delay how long no other login with these credentials follows
    */
-  private record Rejection(VaultException reason, int credentials, Instant at, Duration delay) {}
+  private record Rejection(
+      VaultException reason, int status, int credentials, Instant at, Duration delay) {}
 }

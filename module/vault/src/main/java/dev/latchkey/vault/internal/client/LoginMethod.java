@@ -39,7 +39,8 @@ public record LoginMethod(
     boolean canBeLocked =
         NEVER_LOCKED.stream()
             .noneMatch(each -> login.getClass().getName().startsWith(types + each));
-    String advice = "Check the credentials and the role of the application's LoginFactory.";
+    String advice =
+        "Check the path, the credentials and the role of the application's LoginFactory.";
     return new LoginMethod(login, canBeLocked, canBeLocked ? advice + LOCKOUT : advice, () -> 0);
   }
 

@@ -356,6 +356,7 @@ public final class VaultConnection implements AutoCloseable {
         || failure.contains(BoundedBody.TooLongException.class)) {
       return Unreachable.because(failure, address);
     }
+    String request = http.loginPath().map(" at "::concat).orElse("");
     if (failure.getCause() instanceof RestClientResponseException response) {
       if (response.getStatusCode().value() == ProxyLogin.REQUIRED) {
         return ProxyLogin.rejected(address, response.getResponseHeaders(), failure);
@@ -364,11 +365,12 @@ public final class VaultConnection implements AutoCloseable {
       if (answer.isOutage()) {
         return StartupRetry.withAnswer(errors("log in", "auth/*", "", "update").of(answer), answer);
       }
+      request += " with status " + answer.status();
     }
     String reason = String.valueOf(failure.getMessage());
     return new AccessRefusedException(
         AccessRefusedException.Kind.LOGIN,
-        "%s rejected the login: %s".formatted(address, reason),
+        "%s rejected the login%s: %s".formatted(address, request, reason),
         reason.contains("wrapping token")
             ? "Provide a new wrapping token: it can be unwrapped only once, before it expires. If"
                 + " this application did not unwrap it, treat its content as compromised and"

@@ -64,6 +64,7 @@ final class VaultHttp {
   private final Consistency consistency = new Consistency();
   private final UseLimit useLimit;
   private volatile boolean answered;
+  private volatile @Nullable String loginPath;
 
   VaultHttp(VaultAddress address, VaultSettings settings) {
     new WireLogging().refuse(address.isTls());
@@ -132,7 +133,7 @@ final class VaultHttp {
     defaultHeaders().forEach(templates::defaultHeader);
     templates.customizers(
         template -> template.getInterceptors().add(this::withoutRedirect),
-        template -> template.getInterceptors().add(this::noticingUseLimit));
+        template -> template.getInterceptors().add(this::noticingLogin));
     return new SilentRestTemplate(templates.build());
   }
 
@@ -149,9 +150,16 @@ final class VaultHttp {
     return response;
   }
 
-  /** Spring Vault's token does not keep the number of its uses. */
-  private ClientHttpResponse noticingUseLimit(
+  /** Returns the path of the last request of a login, without the username that may end it. */
+  Optional<String> loginPath() {
+    return Optional.ofNullable(loginPath)
+        .map(it -> it.replaceFirst("^.*?/v1/", "").replaceFirst("^(auth/.+?/login)/.*", "$1"));
+  }
+
+  /** Spring Vault keeps neither the path of a failed login, nor the number of a token's uses. */
+  private ClientHttpResponse noticingLogin(
       HttpRequest request, byte[] body, ClientHttpRequestExecution execution) throws IOException {
+    loginPath = request.getURI().getRawPath();
     ClientHttpResponse response = execution.execute(request, body);
     if (response instanceof HttpRequests.Response whole) {
       useLimit.noticeLogin(whole.answer());

@@ -258,10 +258,11 @@ final class VaultSession implements SessionManager {
   /** What an operator has to do before the token expires; empty if nothing. */
   Optional<String> problem() {
     Instant until = unreplacedUntil;
-    if (until != null && logins.isRejected() && now().isBefore(until)) {
+    Optional<Integer> status = logins.rejectedWith();
+    if (until != null && status.isPresent() && now().isBefore(until)) {
       return Optional.of(
-          "Vault rejects the login that must replace the token before it expires at %s.\n%s"
-              .formatted(TimeText.of(until), advice()));
+          "Vault rejects the login that must replace the token before it expires at %s (status %s).\n%s"
+              .formatted(TimeText.of(until), status.get(), advice()));
     }
     return Optional.ofNullable(end)
         .map(

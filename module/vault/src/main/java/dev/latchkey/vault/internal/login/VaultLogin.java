@@ -85,12 +85,38 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   public ClientAuthentication apply(RestOperations operations) {
     Authentication method = properties.authentication();
     boolean canBeLocked = method == Authentication.APPROLE || method == Authentication.USERPASS;
-    String advice = "Check %s (%s).".formatted(toCheck(method), required);
+    String advice = "%sCheck %s (%s).".formatted(mountAdvice(method), toCheck(method), required);
     return new LoginMethod(
         create(operations),
         canBeLocked,
         canBeLocked ? advice + LoginMethod.LOCKOUT : advice,
         credentials::version);
+  }
+
+  /** Vault denies a login at a path without an auth method just as it denies a locked role. */
+  private String mountAdvice(Authentication method) {
+    return switch (method) {
+      case APPROLE -> mountAdvice("app-role.app-role-path", methods.get().appRole().appRolePath());
+      case AWS_EC2 -> mountAdvice("aws-ec2.aws-ec2-path", methods.get().awsEc2().awsEc2Path());
+      case AWS_IAM -> mountAdvice("aws-iam.aws-path", methods.get().awsIam().awsPath());
+      case AZURE_MSI -> mountAdvice("azure-msi.azure-path", methods.get().azureMsi().azurePath());
+      case CERT -> mountAdvice("cert.cert-path", methods.get().cert().certPath());
+      case GCP_GCE -> mountAdvice("gcp-gce.gcp-path", methods.get().gcpGce().gcpPath());
+      case GCP_IAM -> mountAdvice("gcp-iam.gcp-path", methods.get().gcpIam().gcpPath());
+      case GITHUB -> mountAdvice("github.github-path", methods.get().github().githubPath());
+      case JWT -> mountAdvice("jwt.jwt-path", methods.get().jwt().jwtPath());
+      case KUBERNETES ->
+          mountAdvice("kubernetes.kubernetes-path", methods.get().kubernetes().kubernetesPath());
+      case PCF -> mountAdvice("pcf.pcf-path", methods.get().pcf().pcfPath());
+      case USERPASS ->
+          mountAdvice("userpass.userpass-path", methods.get().userpass().userpassPath());
+      case TOKEN, CUBBYHOLE, NONE -> "";
+    };
+  }
+
+  private static String mountAdvice(String property, String mount) {
+    return "If `vault auth list` does not show the auth method at %s/, set %s.%s to its path. "
+        .formatted(mount, PREFIX, property);
   }
 
   private static String toCheck(Authentication method) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.vault.authentication.UsernamePasswordAuthentication;
+import org.springframework.vault.authentication.UsernamePasswordAuthenticationOptions;
 
 /** What follows a login that Vault rejects, for each kind of method. */
 final class RejectedLoginTests {
@@ -68,6 +70,7 @@ final class RejectedLoginTests {
     try (VaultConnection connection = connect(method, fileProperty)) {
       String action = failure(connection).action();
       assertThat(action).contains(advice, "latchkey.vault.authentication=" + method);
+      assertThat(action).contains(fileProperty.replaceFirst("(.*)\\..*", "vault.$1.$1-path"));
       assertThat(action.contains("Vault locks")).isEqualTo(isLocked);
       vault.answers("auth/%s/login".formatted(method), 200, TOKEN);
       if (isLocked) {
@@ -89,6 +92,25 @@ final class RejectedLoginTests {
       vault.answers("auth/kubernetes/login", 200, TOKEN);
 
       await().ignoreExceptions().until(() -> connection.get("x").status() == 200);
+    }
+  }
+
+  @Test
+  void namesThePathOfTheApplicationsOwnLoginWithoutTheUsername() {
+    vault.answers("auth/ldap/eu/login/canary", 403, DENIED);
+    UsernamePasswordAuthenticationOptions options =
+        UsernamePasswordAuthenticationOptions.builder()
+            .path("ldap/eu")
+            .username("canary")
+            .password("canary")
+            .build();
+    try (VaultConnection connection =
+        VaultConnection.to(
+            VaultTestConnection.settings(vault.uri()),
+            operations -> new UsernamePasswordAuthentication(options, operations))) {
+      assertThat(failure(connection))
+          .hasMessageContaining("rejected the login at auth/ldap/eu/login with status 403")
+          .hasMessageNotContaining("canary");
     }
   }
 

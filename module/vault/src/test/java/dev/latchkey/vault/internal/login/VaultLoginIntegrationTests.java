@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,6 +58,22 @@ final class VaultLoginIntegrationTests {
     with("app-role.secret-id", role.secretId());
 
     assertThat(read()).isEqualTo("read");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"approle, app-role.app-role-path", "userpass, userpass.userpass-path"})
+  void namesThePathItsPropertyAndTheStatusWhenNothingIsMounted(String method, String property) {
+    with("authentication", method);
+    with("app-role.role-id", "shop");
+    with("userpass.username", "shop");
+    with("userpass.password", "password");
+    with(property, "elsewhere");
+
+    assertThatThrownBy(this::read)
+        .hasMessageContaining("rejected the login at auth/elsewhere/login with status 403")
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            failure -> assertThat(failure.action()).contains("set latchkey.vault." + property));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
@@ -532,6 +533,9 @@ final class VaultLoginTests {
       await().until(() -> headers.containsKey(renewal));
     }
     assertThat(tokens).containsOnly("t");
+    if (!bootstrap.isRegistered(LoginFactory.class)) {
+      assertNamesThePropertyOfAWrongPath(path);
+    }
     return requests.stream()
         .filter(request -> request.startsWith("POST " + login))
         .reduce((one, other) -> "logged in more than once")
@@ -543,6 +547,19 @@ final class VaultLoginTests {
     return new String(
         Base64.getDecoder().decode(JsonMapper.shared().readTree(body).path(field).stringValue()),
         UTF_8);
+  }
+
+  /** Sets the property that the error names, which has to move the login. */
+  private void assertNamesThePropertyOfAWrongPath(String path) {
+    int before = requests.size();
+    answers.remove("/v1/auth/%s/login".formatted(path));
+    LatchkeyException failure = catchThrowableOfType(LatchkeyException.class, this::read);
+    assertThat(failure).hasMessageContaining("login at auth/%s/login with status 404", path);
+
+    with(failure.action().replaceFirst(".* set latchkey.vault.(\\S+) to its path.*", "$1"), "eu");
+
+    assertThatThrownBy(this::read).hasMessageContaining("at auth/eu/login");
+    requests.subList(before, requests.size()).clear();
   }
 
   private String header(String path, String name) {
