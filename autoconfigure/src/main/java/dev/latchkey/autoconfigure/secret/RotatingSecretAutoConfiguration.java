@@ -10,6 +10,7 @@ import dev.latchkey.internal.Parallel;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.internal.LineBreaks;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.ForgottenPrefix;
@@ -60,17 +61,18 @@ public final class RotatingSecretAutoConfiguration {
         beans.registerDependentBean(store, "latchkeyRotatingSecrets");
       }
       return new RotatingSecrets(
-          properties.definitions(),
-          prefix ->
-              holder
-                  .getObject()
-                  .sources()
-                  .get(prefix, own.stream(), backend::getObject, beans, environment),
-          refresh.interval(),
-          refresh.longestInterval(),
-          followers,
-          time.clock(),
-          events);
+              properties.definitions(),
+              prefix ->
+                  holder
+                      .getObject()
+                      .sources()
+                      .get(prefix, own.stream(), backend::getObject, beans, environment),
+              refresh.interval(),
+              refresh.longestInterval(),
+              followers,
+              time.clock(),
+              events)
+          .examinedBy(LineBreaks.logged());
     }
 
     /** Reads the secrets that beans have, so that a missing one fails startup. */

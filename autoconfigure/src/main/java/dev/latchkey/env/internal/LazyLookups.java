@@ -7,6 +7,7 @@ import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.LineBreaks;
 import dev.latchkey.secret.internal.SecretLookups;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -38,6 +39,8 @@ final class LazyLookups {
   private final ThreadFactory threads = DaemonThreads.named("latchkey-lookups");
   private final ThreadLocal<Boolean> inSource = ThreadLocal.withInitial(() -> false);
   private final Set<String> opening = new HashSet<>();
+  private final Set<SecretReference> examined = ConcurrentHashMap.newKeySet();
+  private final LineBreaks lineBreaks = LineBreaks.logged();
 
   private Begun begun = new Begun(Set.of(), CompletableFuture.completedFuture(Map.of()));
 
@@ -49,7 +52,9 @@ final class LazyLookups {
   }
 
   String get(SecretReference reference) {
-    return open(reference.prefix()).get(reference);
+    String text = open(reference.prefix()).get(reference);
+    examine(reference);
+    return text;
   }
 
   SecretValue getAll(SecretReference path) {
@@ -116,7 +121,14 @@ final class LazyLookups {
     Set<SecretReference> rest = new LinkedHashSet<>(references);
     rest.removeAll(begun.references());
     failures.putAll(read(rest));
+    references.forEach(this::examine);
     return failures;
+  }
+
+  private void examine(SecretReference reference) {
+    found(reference)
+        .filter(value -> examined.add(reference))
+        .ifPresent(value -> lineBreaks.examine(reference, value));
   }
 
   private Map<SecretReference, LatchkeyException> read(Set<SecretReference> references) {

@@ -24,6 +24,7 @@ import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.LineBreaks;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;
 import dev.latchkey.store.SecretSources;
@@ -75,6 +76,8 @@ final class CheckCommand implements Callable<Integer> {
   private final Set<String> lacking = new HashSet<>();
 
   private final List<String> warnings = new ArrayList<>();
+
+  private final LineBreaks lineBreaks = new LineBreaks(warnings::add);
 
   private final Map<SecretReference, Set<String>> fieldsOfPaths = new HashMap<>();
   private String namespace = "";
@@ -183,7 +186,10 @@ final class CheckCommand implements Callable<Integer> {
     String state = hasKey ? "opens with" : "well-formed, and encrypted for";
     check(file.description(), () -> "%s the master key %s".formatted(state, file.keyId()));
     if (!hasKey) {
-      skip("decrypting the values", "No master key is set", "To check that too, set LATCHKEY_MASTER_KEY_FILE to the path of the master key.");
+      skip(
+          "decrypting the values",
+          "No master key is set",
+          "To check that too, set LATCHKEY_MASTER_KEY_FILE to the path of the master key.");
     }
   }
 
@@ -349,7 +355,7 @@ final class CheckCommand implements Callable<Integer> {
   /** If Vault is unavailable, nothing else can be checked. */
   private static Optional<SecretValue> ask(SecretReference reference, SecretSource source) {
     try {
-      return source instanceof SealedSecrets file
+      return source instanceof SealedSecrets file && file.keys().isEmpty()
           ? file.readMasked(reference.path(), reference.version())
           : source.read(reference.path(), reference.version());
     } catch (StoreUnavailableException ex) {
@@ -374,6 +380,7 @@ final class CheckCommand implements Callable<Integer> {
     }
     Optional<SecretValue> found = ask(reference, source);
     found.flatMap(SecretValue::lease).ifPresent(source::revoke);
+    found.ifPresent(value -> lineBreaks.examine(reference, value));
     if (reference.field() == null) {
       found.ifPresent(value -> fieldsOfPaths.put(reference, value.texts().keySet()));
     }

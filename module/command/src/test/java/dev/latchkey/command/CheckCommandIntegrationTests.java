@@ -103,6 +103,34 @@ class CheckCommandIntegrationTests {
   }
 
   @Test
+  void warnsOfSecretsOfOneLineThatEndWithALineBreak() throws IOException {
+    write("db", "password", "canary\n");
+    write("imported", "key", "canary\r\n");
+    write("rotating", "key", "canary\n");
+    write("pem", "key", "canary\ncanary\n");
+    configure(
+        """
+        spring.config.import: latchkey:%1$s/imported?prefix=imported.
+        latchkey.secrets.api.reference: vault@%1$s/rotating
+        app: ['${vault@%1$s/db#password}', '${vault@%1$s/pem#key}']
+        """
+            .formatted(kv));
+    login(policy(), "");
+
+    Run check = Run.in(project, "check");
+
+    assertThat(check.code()).isZero();
+    assertThat(check.out())
+        .contains(
+            "WARNING  Secret vault@%s/db#password ends with a line break".formatted(kv),
+            "/imported#key ends with a line break",
+            "/rotating#key ends with a line break",
+            "never from a key that has encrypted or signed",
+            "Warnings: 3")
+        .doesNotContain("canary");
+  }
+
+  @Test
   void findsNothingWhereNothingIsMissing() throws IOException {
     write("db", "password", "secret-value");
     configure(

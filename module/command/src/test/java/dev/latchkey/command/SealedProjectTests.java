@@ -56,6 +56,16 @@ class SealedProjectTests {
   }
 
   @Test
+  void warnsOfALineBreakInASealedSecretIfCheckHasTheKey() {
+    shop.put("secret/db password --replace", "echoed\n\n");
+    assertThat(shop.ok("check")).doesNotContain("line break");
+
+    shop.useKey("first.key");
+
+    assertThat(shop.ok("check")).contains("secret/db#password ends with a line break");
+  }
+
+  @Test
   void replacesAValueOnlyOnRequest() throws IOException {
     assertThat(shop.put("secret/db password", CANARY).err()).contains("has a value", "--replace");
     assertThat(shop.put("secret/db password --replace", "next").code()).isZero();

@@ -13,6 +13,8 @@ import dev.latchkey.secret.SecretEvent;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretStatus;
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.LineBreaks;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -231,6 +233,19 @@ public final class RotatingSecrets implements ProblemSource, AutoCloseable {
   public void onOpen(Consumer<String> listener) {
     listeners.add(listener);
     all().stream().filter(OpenableSecret::isOpen).map(OpenableSecret::name).forEach(listener);
+  }
+
+  /** Lets {@code lineBreaks} examine each version of each secret that is read, now or later. */
+  public RotatingSecrets examinedBy(LineBreaks lineBreaks) {
+    onOpen(
+        name -> {
+          SecretFollower follower = used(name).follower();
+          Consumer<SecretValue> examine =
+              value -> lineBreaks.examine(follower.definition().reference(), value);
+          follower.live().onRotation(examine);
+          Optional.ofNullable(follower.live().held()).ifPresent(examine);
+        });
+    return this;
   }
 
   /** The status of all secrets that have been read, by name. */

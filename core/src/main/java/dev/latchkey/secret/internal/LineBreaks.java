@@ -1,0 +1,55 @@
+package dev.latchkey.secret.internal;
+
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretValue;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns once of each secret of one line that ends with a line break, as {@code echo} adds it. The
+ * value is never changed, because the line break may be part of a key that has encrypted data.
+ */
+public final class LineBreaks {
+
+  private static final Pattern ONE_LINE_AND_BREAK = Pattern.compile("[^\\r\\n]*+[\\r\\n]++");
+
+  private final Set<SecretReference> reported = ConcurrentHashMap.newKeySet();
+  private final Consumer<String> warnings;
+
+  public LineBreaks(Consumer<String> warnings) {
+    this.warnings = warnings;
+  }
+
+  /** Creates an instance that writes its warnings to the log. */
+  public static LineBreaks logged() {
+    return new LineBreaks(LoggerFactory.getLogger(LineBreaks.class)::warn);
+  }
+
+  /** Examines the field of a reference, or all fields if the reference names a whole path. */
+  public void examine(SecretReference reference, SecretValue value) {
+    String wanted = reference.field();
+    Map<String, String> texts = value.texts();
+    if ((value.isText() || "".equals(wanted)) && value.values().get("") instanceof String text) {
+      texts = Map.of("", text);
+    }
+    texts.forEach(
+        (field, text) -> {
+          SecretReference secret =
+              new SecretReference(
+                  reference.prefix(), reference.path(), reference.version(), null, field);
+          if ((wanted == null || wanted.equals(field))
+              && ONE_LINE_AND_BREAK.matcher(text).matches()
+              && reported.add(secret)) {
+            warnings.accept(
+                ("Secret %s ends with a line break, which is part of its value. Remove the line"
+                        + " break only if the secret is rejected, and never from a key that has"
+                        + " encrypted or signed data")
+                    .formatted(secret));
+          }
+        });
+  }
+}
