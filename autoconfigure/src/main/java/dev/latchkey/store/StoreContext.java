@@ -158,7 +158,8 @@ public final class StoreContext {
     }
     Matcher placeholder = PLACEHOLDER.matcher(text);
     while (placeholder.find()) {
-      if (!environment.containsProperty(placeholder.group(1))) {
+      if (!environment.containsProperty(placeholder.group(1))
+          && environment.resolvePlaceholders(text).contains(placeholder.group())) {
         throw new LatchkeyException(
             EffectiveProperty.withOrigin(
                 "%s refers to ${%s}, which is not set".formatted(name, placeholder.group(1)),

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.util.ClassUtils;
@@ -92,7 +93,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
    * store without policies: the first store that has any counts then.
    */
   StorePolicies policies(StoreContext context) {
-    String type = context.bind(STORE, LatchkeyStoreProperties.class).type();
+    String type = bind(STORE, LatchkeyStoreProperties.class, context).type();
     StoreProvider store =
         stores.stream()
             .filter(each -> each.policies(context, true) != StorePolicies.NONE)
@@ -112,7 +113,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
   }
 
   private StoreProvider store(StoreContext context) {
-    String type = context.bind(STORE, LatchkeyStoreProperties.class).type();
+    String type = bind(STORE, LatchkeyStoreProperties.class, context).type();
     return type != null
         ? named(type, STORE, stores, StoreProvider::type, context.environment())
         : stores.stream()
@@ -122,7 +123,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
   }
 
   private KmsProvider kms(StoreProvider store, StoreContext context) {
-    String type = context.bind(KMS, LatchkeyKmsProperties.class).type();
+    String type = bind(KMS, LatchkeyKmsProperties.class, context).type();
     if (!StringUtils.hasText(type)
         || (store instanceof MemoryStoreProvider && InMemory.replacesKms(context.environment()))) {
       type = store.defaultKms();
@@ -159,6 +160,14 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
           """);
     }
     return named(type, KMS, kms, KmsProvider::type, context.environment());
+  }
+
+  /** In memory, the settings of the stores and KMSs that a test replaces need not resolve. */
+  private static <T> T bind(String group, Class<T> type, StoreContext context) {
+    String store = EffectiveProperty.text(STORE + ".type", context.environment());
+    return store.equalsIgnoreCase(MemoryStoreProvider.TYPE)
+        ? Binder.get(context.environment()).bindOrCreate(group, type)
+        : context.bind(group, type);
   }
 
   private static <T> T named(

@@ -15,6 +15,7 @@ import dev.latchkey.test.internal.RecordingProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -34,12 +35,16 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Spring tests of an application that is configured for a server, and looks up a secret early. */
 class TestsInMemoryIntegrationTests {
@@ -84,6 +89,44 @@ class TestsInMemoryIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(classes = {Annotated.class, Slice.class, WithProperty.class})
+  void needsNoSettingOfVaultToResolve(Class<?> test) throws IOException {
+    List<String> unresolved = new ArrayList<>();
+    for (Resource metadata :
+        new PathMatchingResourcePatternResolver()
+            .getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
+      JsonMapper.shared()
+          .readTree(metadata.getContentAsByteArray())
+          .path("properties")
+          .valueStream()
+          .map(each -> each.path("name").asString())
+          .filter(name -> name.matches("latchkey(\\.store)?\\.vault\\..*"))
+          .forEach(name -> unresolved.add(name + "=${NOT_SET}"));
+    }
+    assertThat(unresolved).hasSizeGreaterThan(50).contains("latchkey.vault.uri=${NOT_SET}");
+
+    run(
+        test,
+        "http://127.0.0.1",
+        String.join("\n", unresolved),
+        TestsInMemoryIntegrationTests::assertIsInMemory);
+  }
+
+  @Test
+  void needsTheAddressToResolveWithAnotherStore() {
+    MockEnvironment environment =
+        new MockEnvironment()
+            .withProperty("latchkey.store.type", "file")
+            .withProperty("latchkey.store.file.directory", directory.resolve("store").toString())
+            .withProperty("latchkey.store.file.key", directory.resolve("store.key").toString())
+            .withProperty("latchkey.vault.uri", "${NOT_SET}");
+
+    assertThatThrownBy(() -> Backend.create(environment))
+        .isInstanceOf(LatchkeyException.class)
+        .hasMessageStartingWith("latchkey.vault.uri refers to ${NOT_SET}, which is not set");
+  }
+
   @Test
   void leavesTheServerOnceADynamicPropertySelectsMemory() throws Exception {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
@@ -113,6 +156,11 @@ class TestsInMemoryIntegrationTests {
 
   private void run(Class<?> test, RecordingProxy proxy, Consumer<ApplicationContext> check)
       throws IOException {
+    run(test, proxy.uri().toString(), "", check);
+  }
+
+  private void run(Class<?> test, String address, String more, Consumer<ApplicationContext> check)
+      throws IOException {
     server.post(mount + "/data/log", Map.of("data", Map.of("token", "real")));
     Path file =
         Files.writeString(
@@ -130,12 +178,14 @@ class TestsInMemoryIntegrationTests {
             latchkey.kms.type=transit
             latchkey.keysets.orders.template=AES256_GCM
             latchkey.keysets.orders.import-from=vault:
+            %5$s
             """
                 .formatted(
                     mount,
-                    proxy.uri(),
+                    address,
                     server.rootToken(),
-                    directory.toString().replace('\\', '/')));
+                    directory.toString().replace('\\', '/'),
+                    more));
     TestContext context = new TestContextManager(test).getTestContext();
     // Logback reads a configuration only once, unless it is reset.
     LoggingSystem.get(getClass().getClassLoader()).cleanUp();

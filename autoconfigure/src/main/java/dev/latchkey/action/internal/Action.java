@@ -37,6 +37,7 @@ import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.property.internal.ActionLifecycle;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.ChecksPolicy;
@@ -58,7 +59,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.util.StringUtils;
 
 /** Performs the action of a command line, in an application whose beans exist. */
 final class Action {
@@ -234,7 +234,7 @@ final class Action {
 
   /** An application without Vault may have no store to open. */
   private Gaps policyGaps() {
-    if (!StringUtils.hasText(context.getEnvironment().getProperty("latchkey.vault.uri"))) {
+    if (EffectiveProperty.text("latchkey.vault.uri", context.getEnvironment()).isBlank()) {
       return Gaps.NONE;
     }
     try {
@@ -457,7 +457,8 @@ final class Action {
   }
 
   private StatusText statusText() {
-    String vault = context.getEnvironment().getProperty("latchkey.vault.uri", "your address");
+    String vault =
+        context.getEnvironment().resolvePlaceholders("${latchkey.vault.uri:your address}");
     return new StatusText(operations, pageText(), vault);
   }
 

@@ -7,6 +7,7 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.ListingKeysetStore;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.util.Collection;
@@ -44,7 +45,7 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
     Environment environment = context.getEnvironment();
     if (rotation.store().isEmpty()
         && Stream.of("latchkey.store.type", "latchkey.vault.uri")
-            .map(environment::getProperty)
+            .map(name -> EffectiveProperty.text(name, environment))
             .noneMatch(StringUtils::hasText)) {
       return new OtherKeysets(List.of(), true);
     }

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -32,6 +33,14 @@ public final class EffectiveProperty {
         .map(source -> source.getConfigurationProperty(name))
         .filter(Objects::nonNull)
         .findFirst();
+  }
+
+  /**
+   * Returns the text of a property, which is empty if the property is not set. A placeholder that
+   * does not resolve stays in the text, so that such a property counts as set.
+   */
+  public static String text(String property, Environment environment) {
+    return Binder.get(environment).bind(property, String.class).orElse("");
   }
 
   /** Whether any property source has a property below a name. Reads no value. */

@@ -333,6 +333,16 @@ class CheckCommandTests {
   }
 
   @Test
+  void namesTheMissingVariableOfTheAddress() throws IOException {
+    configure("latchkey.vault.uri: ${NOT_SET}\napp.key: ${vault@secret/api#key:none}");
+
+    Run check = Run.in(project, "check");
+
+    assertThat(check.code()).isNotZero();
+    assertThat(check.err()).contains("refers to ${NOT_SET}");
+  }
+
+  @Test
   void warnsOfAProfileThatNoDocumentHas() throws IOException {
     configure(
         "latchkey.store.type: memory\n"

@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.StringUtils;
 
 /** Reads the settings of the connection from the application's properties. */
@@ -43,7 +44,7 @@ final class Settings {
       String requiredBy,
       VaultRoute route,
       ConfigurableEnvironment environment) {
-    if ("".equals(environment.getProperty(PREFIX + ".uri"))) {
+    if ("".equals(address(environment))) {
       throw new LatchkeyException(
           EffectiveProperty.withOrigin(
               "latchkey.vault.uri is set, but empty", PREFIX + ".uri", environment),
@@ -72,6 +73,20 @@ final class Settings {
             properties.retry().policy());
     return route.choose(
         settings, () -> Optional.ofNullable(sslBundle(properties.ssl().bundle(), environment)));
+  }
+
+  /** Also finds a missing variable that the address refers to through other properties. */
+  private static @Nullable String address(ConfigurableEnvironment environment) {
+    try {
+      return environment.getProperty(PREFIX + ".uri");
+    } catch (PlaceholderResolutionException ex) {
+      throw new LatchkeyException(
+          EffectiveProperty.withOrigin(
+              "latchkey.vault.uri refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),
+              PREFIX + ".uri",
+              environment),
+          "Set it, for example as an environment variable.");
+    }
   }
 
   private static Duration duration(

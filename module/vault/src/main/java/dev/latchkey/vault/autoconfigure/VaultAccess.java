@@ -32,8 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The application's one connection to Vault and its one login, for everything that uses them. Its
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class VaultAccess implements Connection, StorePolicies, VaultServer, ChecksPolicy {
 
   private final StoreContext context;
-  private final VaultStoreProperties mounts;
+  private final Supplier<VaultStoreProperties> mounts;
   private @Nullable VaultConnection connection;
   private @Nullable VaultKeysetStore keysets;
   private @Nullable VaultSecretSource secrets;
@@ -51,7 +53,9 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
 
   private VaultAccess(StoreContext context) {
     this.context = context;
-    this.mounts = context.bind(VaultStoreProperties.PREFIX, VaultStoreProperties.class);
+    this.mounts = // a test in memory does not use them, so they need not resolve there
+        SingletonSupplier.of(
+            () -> context.bind(VaultStoreProperties.PREFIX, VaultStoreProperties.class));
   }
 
   static VaultAccess of(StoreContext context) {
@@ -73,13 +77,13 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
     if (EffectiveProperty.existsBelow("latchkey.keysets", context.environment())) {
       open.proofs().proveAhead();
     }
-    VaultKeysetStore store = new VaultKeysetStore(open, mounts.mount(), mounts.path());
+    VaultKeysetStore store = new VaultKeysetStore(open, mounts.get().mount(), mounts.get().path());
     keysets = store;
     return store;
   }
 
   KeyEncryptionKeys keyEncryptionKeys(String requiredBy) {
-    return new TransitKeyEncryptionKeys(connection(requiredBy), mounts.transitMount());
+    return new TransitKeyEncryptionKeys(connection(requiredBy), mounts.get().transitMount());
   }
 
   SecretSource secrets(String requiredBy) {
@@ -133,11 +137,11 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
   }
 
   private Policies policies(Access access, List<PolicyLine> engineRules) {
-    String mount = storesKeysets ? mounts.mount() : null;
+    String mount = storesKeysets ? mounts.get().mount() : null;
     return new Policies(
         mount,
-        mounts.path(),
-        wrapsKeysets ? mounts.transitMount() : null,
+        mounts.get().path(),
+        wrapsKeysets ? mounts.get().transitMount() : null,
         access.keysets(),
         Stream.concat(
                 new SecretRules(mount, secrets)
@@ -168,10 +172,10 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
     List<PolicyLine> missing = open.missing(policies(access, List.of()).requiredRules());
     if (missing.isEmpty() && !access.keysets().isEmpty()) {
       if (storesKeysets) {
-        Mount.require(open, mounts.mount(), "kv", "-version=2 kv");
+        Mount.require(open, mounts.get().mount(), "kv", "-version=2 kv");
       }
       if (wrapsKeysets) {
-        Mount.require(open, mounts.transitMount(), "transit", "transit");
+        Mount.require(open, mounts.get().transitMount(), "transit", "transit");
       }
     }
     return missing.stream().map(PolicyLine::toString).toList();

@@ -62,7 +62,7 @@ final class VaultStoreProvider implements StoreProvider {
   }
 
   private static boolean hasServer(StoreContext context) {
-    return StringUtils.hasText(context.environment().getProperty(URI));
+    return StringUtils.hasText(EffectiveProperty.text(URI, context.environment()));
   }
 
   static final class Transit implements KmsProvider {

@@ -7,10 +7,12 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.Backend;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.env.MockEnvironment;
@@ -87,6 +89,31 @@ class VaultStoreProviderTests {
             failure ->
                 assertThat(failure)
                     .hasMessageStartingWith(property + " refers to ${NOT_SET}, which is not set"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({", ${NOT_SET}", ", ${app.vault}", "vault, https://${app.vault}:8200"})
+  void takesAnUnresolvedAddressForSet(@Nullable String store, String address) {
+    environment.withProperty("latchkey.vault.uri", address).withProperty("app.vault", "${NOT_SET}");
+    if (store != null) {
+      environment.withProperty("latchkey.store.type", store);
+    }
+
+    assertThatThrownBy(() -> Backend.create(environment))
+        .isInstanceOf(LatchkeyException.class)
+        .hasMessageStartingWith("latchkey.vault.uri refers to ${NOT_SET}, which is not set");
+  }
+
+  @Test
+  void needsNoVariableOfAnUnusedFallback() {
+    environment
+        .withProperty("latchkey.vault.uri", "${ADDRESS:${NOT_SET}}")
+        .withProperty("ADDRESS", "https://vault.example.org:8200")
+        .withProperty("latchkey.vault.token", "t");
+
+    try (Backend backend = Backend.create(environment)) {
+      assertThat(backend.secrets().description()).contains("https://vault.example.org:8200");
+    }
   }
 
   static Stream<Arguments> invalid() {
