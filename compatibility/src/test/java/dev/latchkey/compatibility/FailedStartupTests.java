@@ -10,6 +10,7 @@ import dev.latchkey.compatibility.Twin.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,9 @@ final class FailedStartupTests {
         arguments(InjectedFile.class, "classpath:" + "canary".repeat(8), FORM),
         arguments(Condition.class, "canary' + 'x", "The secret of app.secret would become code"),
         arguments(Condition.class, "canary", "with the secret of app.secret failed"),
+        arguments(Partners.class, "{acme:'canary'}", "cannot be converted to java.util.Map"),
+        arguments(Partners.class, "{acme:canary}", "map or list of constants"),
+        arguments(Partners.class, "{acme:'canary' 1}", "map or list of constants"),
         arguments(InjectedFile.class, PEM, FORM),
         arguments(InjectedFile.class, "canary".repeat(8), FORM),
         arguments(BoundFile.class, JSON, FORM),
@@ -71,6 +75,7 @@ final class FailedStartupTests {
         arguments(LoadedFile.class, JSON, FORM),
         arguments(Pair.class, "user:canary77", "For input string: \"******\""),
         arguments(Pair.class, "user:canary", "For input string: \"******\""),
+        arguments(Partner.class, "{acme:'canary'}", "For input string: \"******\""),
         arguments(Analyzed.class, "canary", "****** does not begin with sk_"),
         arguments(Rejected.class, "first,canary7", "the secret of app.secret"));
   }
@@ -150,6 +155,16 @@ final class FailedStartupTests {
 
   record Missing(
       @Value("#{'${app.secret}' + environment['vault@secret/missing#key']}") String text) {}
+
+  record Partners(@Value("#{${app.secret}}") Map<String, Integer> pins) {}
+
+  static class Partner {
+
+    @Bean
+    Integer pin(@Value("#{${app.secret}}") Map<String, String> pins) {
+      return Integer.valueOf(pins.getOrDefault("acme", ""));
+    }
+  }
 
   static class Pair {
 

@@ -110,9 +110,16 @@ final class VariablesAndReferencesTests {
         .secret("app.location", "file:" + Files.writeString(directory.resolve("key.pem"), PEM))
         .secret("app.optional", "certificates/absent.pem")
         .secret("app.pem", PEM)
+        .secret("app.partners", "{acme:'%s', 'glo bex':\"O'Brien\"}".formatted(secret))
+        .secret(
+            "app.limits", " {eu: {1, -2}, us: {on: true}, none: {:}, other: {{}, null, 1.5}}\r\n")
+        .secret("app.echoed", "password\n")
         .imported("key", secret)
+        .imported("hosts", "{'#{1}', 'it''s'}")
         .imported("retries", "0")
         .lines(
+            "latchkey.store.type=memory",
+            "latchkey.vault.uri=${VAULT_ADDR}",
             "app.key=base64:${app.encoded}",
             "app.header=Bearer ${app.api-key}",
             "app.computed=#{'${app.api-key}'.length() > 0}",
@@ -199,6 +206,17 @@ final class VariablesAndReferencesTests {
         @Value("${app.computed}") boolean computed) {
       return Seen.of(
           keys, pins, orElse, name, map, template, new String(decoded, UTF_8), read, computed);
+    }
+
+    @Bean
+    Seen constants(
+        @Value("#{${app.partners}}") Map<String, String> partners,
+        @Value("#{ ${app.limits:{:}} }") Map<String, Object> nested,
+        @Value("#{${imported.hosts}}") List<String> hosts,
+        @Value("to #{${imported.hosts}}.") String template,
+        @Value("${app.echoed}") String echoed) {
+      assertThat(partners).containsKey("acme").containsEntry("glo bex", "O'Brien");
+      return Seen.of(partners, nested, hosts, template, echoed);
     }
 
     @Bean

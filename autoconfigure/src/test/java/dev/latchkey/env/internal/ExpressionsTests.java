@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.AutoConfigureLookups;
 import dev.latchkey.test.internal.RecordingSecretSource;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,43 @@ class ExpressionsTests {
         assertThat(value.resolveStringValue(quoted)).isEqualTo(secret);
       }
       assertThat(bare).isInstanceOf(LatchkeyException.class);
+    }
+  }
+
+  @Test
+  void refusesAMapOrListUnlessItIsConstantAndTheWholeExpression() {
+    List<String> code =
+        List.of(
+            "{a:T(java.lang.Runtime)}",
+            "{{{a:systemProperties}}}",
+            "{1+1}",
+            "{{a:1}}", // Spring does not count a map in a list as a constant
+            "{a:-b}",
+            "{a:@environment}",
+            "{(a.b):1}",
+            "{1,2}.size()",
+            "{1}}#{2",
+            "{1}}",
+            "{a:'x'",
+            "{a:~}",
+            "'text'");
+    code.forEach(it -> secrets.with("secret/db", "f" + code.indexOf(it), it));
+    secrets.with("secret/db", "password", "{a:'x'}");
+    try (ConfigurableApplicationContext context = run(AutoConfigured.class)) {
+      EmbeddedValueResolver value = new EmbeddedValueResolver(context.getBeanFactory());
+      Stream<String> expressions =
+          Stream.concat(
+              code.stream().map(it -> "#{${vault@secret/db#f%s}}".formatted(code.indexOf(it))),
+              Stream.of("#{${app.secret}.a}", "#{{${app.secret}}}", "#{${app.secret}"));
+
+      assertThat(expressions)
+          .allSatisfy(
+              each ->
+                  assertThatException()
+                      .isThrownBy(() -> value.resolveStringValue(each))
+                      .withMessageEndingWith("resolves to a secret")
+                      .withNoCause());
+      assertThat(value.resolveStringValue("#{${app.secret}}")).isEqualTo("{a=x}");
     }
   }
 

@@ -21,6 +21,8 @@ public final class SecretMask {
 
   private static final String WORD = "[A-Za-z][a-z]*";
 
+  private static final Pattern CONSTANT = Pattern.compile("'[^']*'|\\d{6,}");
+
   private static final int SHORTEST_UNQUOTED = 4;
   private static final int SHORTEST_PART = 6;
   private static final int SHORTEST_WITHIN_WORD = 8;
@@ -66,6 +68,9 @@ public final class SecretMask {
   /** Of a URL or a pair, a part that is a word or as short as a port counts only between quotes. */
   private static Stream<Pattern> pieces(String secret, String message) {
     Stream<String> elements = Stream.concat(Stream.of(secret), Stream.of(secret.split("[,\\n]")));
+    if (secret.stripLeading().startsWith("{")) {
+      elements = Stream.concat(elements, constantsIn(secret));
+    }
     Stream<String> parts = Stream.of(secret.split("[,;:@=&|/\\s\"]"));
     return Stream.concat(
         shortOnesIn(message, elements).map(SecretMask::delimited),
@@ -73,6 +78,11 @@ public final class SecretMask {
             .map(
                 it ->
                     it.length() < SHORTEST_PART || it.matches(WORD) ? quoted(it) : delimited(it)));
+  }
+
+  /** Returns the values of a map or list in SpEL, each of which a bean may get on its own. */
+  private static Stream<String> constantsIn(String secret) {
+    return CONSTANT.matcher(secret).results().map(it -> it.group().replace("'", ""));
   }
 
   private static Stream<String> shortOnesIn(String message, Stream<String> pieces) {

@@ -9,19 +9,25 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
 import org.springframework.expression.spel.SpelEvaluationException;
+import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.SpelParseException;
+import org.springframework.expression.spel.ast.InlineList;
+import org.springframework.expression.spel.ast.InlineMap;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /**
  * Prevents the evaluation of secrets as SpEL. Spring evaluates {@code #{…}} in a text after
  * resolving its placeholders, so that a secret could contain or complete an expression. This
  * resolver evaluates an expression only if its secrets are inside string literals that they neither
- * begin nor end. Its errors show no value, since that may be a piece of a secret.
+ * begin nor end, or if a secret is the whole expression, and is a map or list of constants. Its
+ * errors show no value, since that may be a piece of a secret.
  */
 public final class SecretSafeExpressionResolver implements BeanExpressionResolver {
 
@@ -90,7 +96,7 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
       }
       BitSet asCode = (BitSet) inside.clone();
       int end = end(text, body, asCode);
-      if (!asCode.get(body, end).isEmpty()) {
+      if (!asCode.get(body, end).isEmpty() && !isConstantSecret(text, body, end - 1, inside)) {
         throw refused(resolution);
       }
       String expression = text.substring(start, end);
@@ -101,6 +107,27 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
       position = end;
     }
     return result.append(text, position, text.length()).toString();
+  }
+
+  /**
+   * Returns whether the body of an expression is only a secret that is data: a map or list of
+   * constants. Parsing evaluates only literals.
+   *
+   * @param close the position of the expression's closing brace
+   */
+  private static boolean isConstantSecret(String text, int body, int close, BitSet inside) {
+    if (inside.get(close)
+        || !IntStream.range(body, close)
+            .allMatch(at -> inside.get(at) || Character.isWhitespace(text.charAt(at)))) {
+      return false;
+    }
+    try {
+      SpelNode root = new SpelExpressionParser().parseRaw(text.substring(body, close)).getAST();
+      return (root instanceof InlineMap map && map.isConstant())
+          || (root instanceof InlineList list && list.isConstant());
+    } catch (RuntimeException ex) { // its message would show the secret
+      return false;
+    }
   }
 
   /** Evaluates with a prefix, so that Spring converts the value to text. */
@@ -149,7 +176,7 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
             : "A placeholder in a SpEL expression resolves to a secret",
         ("The secret of %s would become code. Put its placeholder between quotes that the secret"
                 + " does not contain, as in #{'${the.property}'}, or write"
-                + " #{environment['the.property']}, which works for every secret.")
+                + " #{environment['the.property']}, which works for every secret. A secret may be the whole expression only if it is a map or list of constants, such as {a:'x',b:'y'} or {1,2}.")
             .formatted(secrets.placesOf(resolution.secrets())));
   }
 
