@@ -36,8 +36,10 @@ record KeyCounts(Keyset keyset, PageText text) {
               keys.stream().anyMatch(this::isOutdated) ? "since the last run" : "on this instance");
     }
     long behind = sum(older);
-    Markup age = text.distance(oldest);
-    Markup number = Markup.of(behind > 0 ? "<b class=\"info\">%s</b>" : "%s", Text.number(behind));
+    Markup age = text.age(oldest);
+    boolean isExposed = sum(older.stream().filter(RotationDescriptor.Key::compromised).toList()) > 0;
+    Object number =
+        behind == 0 ? "0" : Markup.of("<b class=\"%s\">%s</b>", isExposed ? "critical" : "info", Text.number(behind));
     if (isComplete(keys)) {
       return PageRow.cell(
           Markup.of("%s of %s on older keys", number, PageText.count(sum(keys), "value")),

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The inside of a {@link KeysetRow}: its data, the time line of each key, and the commands. */
+/** The inside of a {@link KeysetRow}: its data, the time line of each key, and its last run. */
 record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
   Markup draw() {
@@ -49,7 +49,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 line.axis(text), TimeLine.legend(keys))
             : Markup.NONE,
         destroyed(destroyed),
-        actions());
+        offerToCount());
   }
 
   private KeyCounts counts() {
@@ -79,24 +79,11 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             PageText.count(keys.size(), "destroyed key"), Markup.join(all));
   }
 
-  /** The open tasks that no row of a column shows. */
-  Stream<Suggestion> tasks() {
-    boolean columnsAdvise =
-        keyset.data().stream().filter(Data::acceptsPlaintext).allMatch(this::hasOwnRow);
-    return Suggestion.of(keyset, notes.run(), text.now()).stream()
-        .filter(each -> !(notes.run().proceeds() && each.request().equals(Request.reencrypt())))
-        .filter(each -> !(columnsAdvise && each.equals(Suggestion.ENCRYPT_ROWS)));
-  }
-
-  private Markup actions() {
-    List<Markup> actions = new ArrayList<>();
-    tasks().forEach(each -> actions.add(each.draw(name, text)));
-    if (keyset.policy() != null
-        && keyset.keys().stream()
-            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || counts().isOutdated(key))) {
-      actions.add(Suggestion.COUNT.offer(name, text));
-    }
-    return Markup.join(actions);
+  private Markup offerToCount() {
+    boolean lacksCount =
+        keyset.keys().stream()
+            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || counts().isOutdated(key));
+    return keyset.policy() != null && lacksCount ? Suggestion.COUNT.offer(name, text) : Markup.NONE;
   }
 
   private Markup destroyable(RotationDescriptor.Key key) {

@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Policy;
+import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
@@ -22,7 +23,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 /** A keyset on the page: its active key, its rotation, its stored data and its state. */
 record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
-  Markup draw(Optional<Problem> worst, boolean isOpen) {
+  Markup draw(Optional<Problem> worst, List<DigestEntry> suggested, boolean isOpen) {
     Reencryption run = keyset.reencryption();
     return PageRow.of(
         name,
@@ -33,8 +34,8 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             run != null && RunProgress.isUnfinished(run)
                 ? new RunProgress(run, notes.run()).cell()
                 : new KeyCounts(keyset, text).cell(),
-            state(worst)),
-        new KeysetBox(name, keyset, notes, text).draw(),
+            state(worst, suggested)),
+        Markup.of("%s%s", new KeysetBox(name, keyset, notes, text).draw(), new EntryCards(text).draw(suggested)),
         isOpen);
   }
 
@@ -86,7 +87,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
       return PageRow.cell(
           policy.period().equals("never") ? "Rotates on request" : "Rotation waits");
     }
-    boolean isBlocked = keyset.next().blockedBy() != null;
+    boolean isBlocked = keyset.next().blockedBy() != null && List.of("promote", "add-spare").contains(keyset.next().action());
     if (!at.isAfter(text.now())) {
       return PageRow.cell(
           isBlocked ? PageRow.colored("warning", "Rotation is blocked") : "Rotation is due",
@@ -102,7 +103,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             TimeLine.share(isBlocked ? "halted" : "active", share, 1, null), text.time(at)));
   }
 
-  private Markup state(Optional<Problem> worst) {
+  private Markup state(Optional<Problem> worst, List<DigestEntry> suggested) {
     List<Object> facts = new ArrayList<>();
     long compromised =
         keyset.keys().stream()
@@ -130,12 +131,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
       boolean writes = keyset.data().stream().anyMatch(Data::writesPlaintext);
       facts.add(PageRow.colored("plaintext", writes ? "Writes plaintext" : "Accepts plaintext"));
     }
-    if (worst.isEmpty()) {
-      new KeysetBox(name, keyset, notes, text)
-          .tasks()
-          .limit(1)
-          .forEach(it -> facts.add("Suggested: " + it.title()));
-    }
+    suggested.stream().limit(1).forEach(it -> facts.add("Suggested: " + it.finding().general()));
     return PageRow.state(worst, keyset.problem() == null, facts);
   }
 }

@@ -1,6 +1,8 @@
 package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.internal.text.DigestEntry;
+import dev.latchkey.actuate.internal.text.DigestEntry.Level;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageStyle;
@@ -9,17 +11,22 @@ import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The {@link RotationEndpoint} as a page for people: problems first, then keysets, secrets,
@@ -28,8 +35,10 @@ import java.util.function.Function;
  */
 final class RotationPage {
 
-  /** With more keysets than these, all rows are closed. */
-  private static final int MAX_OPEN = 3;
+  /** With more keysets than these, all rows are closed, and no line names them all. */
+  private static final int FEW = 3;
+
+  private static final List<Severity> RANKS = List.of(Severity.values());
 
   private static final Markup DO_NOT_RESTART =
       Markup.of(
@@ -47,10 +56,13 @@ final class RotationPage {
       Function<String, KeysetNotes> notes,
       PageText text) {
     this.status = status;
-    this.problems = problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
+    this.problems = problems;
     this.notes = notes;
     this.text = text;
-    this.problems.forEach(each -> worst.putIfAbsent(each.subject(), each));
+    for (Problem each : problems.stream().sorted(Comparator.comparing(Problem::severity)).toList()) {
+      Subject.withShared(Stream.ofNullable(each.subject()).toList(), each.finding())
+          .forEach(subject -> worst.putIfAbsent(subject, each));
+    }
   }
 
   static String of(
@@ -66,6 +78,10 @@ final class RotationPage {
     String title =
         status.application() == null ? "Latchkey" : "Latchkey in " + status.application();
     SecretRows rows = new SecretRows(text);
+    List<DigestEntry> due =
+        ProblemDigest.of(status, problems, notes, text).stream()
+            .filter(it -> it.level() != Level.OPTIONAL)
+            .toList();
     return Markup.of(
         """
         <!DOCTYPE html>
@@ -91,16 +107,12 @@ final class RotationPage {
         summary,
         new Markup(PageStyle.CSS),
         title,
-        problems.isEmpty() ? "ok" : "attention " + problems.get(0).severity().text(),
+        problems.isEmpty() ? "ok" : "attention " + Collections.min(problems, Comparator.comparing(Problem::severity)).severity().text(),
         summary,
         text.time(text.now()),
         problems.stream().anyMatch(Problem::forbidsRestart) ? DO_NOT_RESTART : Markup.NONE,
         Markup.each("<span>%s</span> ", facts()),
-        problems.isEmpty()
-            ? Markup.NONE
-            : Markup.of(
-                "<section>\n<h2>Requires attention</h2>\n<ol class=\"entries\">\n%s</ol>\n</section>\n",
-                Markup.join(problems.stream().map(this::problem).toList())),
+        due.isEmpty() ? "" : Markup.of("<section>\n<h2>What to do</h2>\n%s</section>\n", new EntryCards(text).draw(due)),
         PageRow.table(
             "Keysets",
             rows(status.keysets(), Subject::keyset, this::keyset),
@@ -138,7 +150,7 @@ final class RotationPage {
     List<Markup> facts = new ArrayList<>();
     nextRotation().ifPresent(facts::add);
     if (status.lastBackup() != null) {
-      facts.add(Markup.of("Last backup: %s", text.distance(status.lastBackup())));
+      facts.add(Markup.of("Last backup: %s", text.age(status.lastBackup())));
     }
     RotationDescriptor.Freshness freshness = status.freshness();
     if (status.store() != null && freshness != null) {
@@ -155,70 +167,53 @@ final class RotationPage {
     return facts;
   }
 
-  /** Names the keyset that rotates first, and counts those that seem to rotate with it. */
+  /** Names the keyset that rotates first, and those whose rotation reads the same. */
   private Optional<Markup> nextRotation() {
-    List<Map.Entry<String, Instant>> planned = new ArrayList<>();
-    status
-        .keysets()
-        .forEach(
-            (name, keyset) ->
-                Optional.ofNullable(KeysetRow.rotatesAt(keyset))
-                    .ifPresent(at -> planned.add(Map.entry(name, at))));
+    Map<String, Instant> planned = new TreeMap<>();
+    status.keysets().forEach((name, it) -> planned.compute(name, (key, none) -> KeysetRow.rotatesAt(it)));
+    if (planned.isEmpty()) {
+      return Optional.empty();
+    }
     Function<Instant, String> when =
-        at -> at.isAfter(text.now()) ? TimeText.distance(at, text.now()) : "due now";
-    return planned.stream()
-        .min(Map.Entry.comparingByValue())
-        .map(
-            first -> {
-              String time = when.apply(first.getValue());
-              long more =
-                  planned.stream().filter(it -> when.apply(it.getValue()).equals(time)).count() - 1;
-              return Markup.of(
-                  "Next rotation: <b>%s%s, %s</b>",
-                  first.getKey(), more == 0 ? "" : " and %s more".formatted(more), time);
-            });
+        at -> at.isAfter(text.now()) ? TimeText.distance(at, text.now()) : "is due";
+    String first = when.apply(Collections.min(planned.values()));
+    List<String> names =
+        planned.keySet().stream().filter(it -> when.apply(planned.get(it)).equals(first)).toList();
+    return Optional.of(
+        Markup.of(
+            "Next rotation %s: <b>%s</b>",
+            first,
+            names.size() > FEW
+                ? "%s and %s more".formatted(names.get(0), names.size() - 1)
+                : String.join(", ", names)));
   }
 
   private interface Row<T> {
     Markup draw(String name, T descriptor, Optional<Problem> worst);
   }
 
-  /** Draws the rows that have a problem first. */
+  /** Draws the rows with the most urgent problems first. */
   private <T> List<Markup> rows(Map<String, T> all, Function<String, Subject> subject, Row<T> row) {
     Function<String, Optional<Problem>> problem =
         subject.andThen(worst::get).andThen(Optional::ofNullable);
     return all.entrySet().stream()
         .sorted(
-            Comparator.<Map.Entry<String, T>, Boolean>comparing(
-                    each -> problem.apply(each.getKey()).isEmpty())
+            Comparator.<Map.Entry<String, T>>comparingInt(
+                    each -> problem.apply(each.getKey()).map(it -> RANKS.indexOf(it.severity())).orElse(RANKS.size()))
                 .thenComparing(Map.Entry::getKey))
         .map(each -> row.draw(each.getKey(), each.getValue(), problem.apply(each.getKey())))
         .toList();
   }
 
-  private Markup problem(Problem problem) {
-    List<Markup> parts = new ArrayList<>();
-    Remedy remedy = problem.remedy();
-    parts.add(text.draw(problem.message()));
-    if (!remedy.text().isEmpty()) {
-      parts.add(step(remedy.waits() ? "Wait" : "Do", text.draw(remedy.text())));
-    }
-    remedy.risks().forEach(each -> parts.add(step("Risk", each)));
-    remedy.commands().forEach(each -> parts.add(step("Run", PageText.command(each))));
-    String name = Objects.requireNonNullElse(problem.name(), "KEYSET");
-    remedy.requests().forEach(each -> parts.add(step("Send", text.request(name, each))));
-    return Markup.of(
-        "<li class=\"%s\"><span class=\"tag %1$s\">%1$s: %s</span> %s</li>\n",
-        problem.severity().text(), problem.kind().name(), Markup.join(parts));
-  }
-
-  private static Markup step(String label, Object content) {
-    return Markup.of("<div><b>%s:</b> %s</div>", label, content);
-  }
-
+  /** An optional step is drawn inside the row, with the command for that keyset alone. */
   private Markup keyset(String name, Keyset keyset, Optional<Problem> problem) {
+    List<Problem> own = problems.stream().filter(it -> name.equals(it.name())).toList();
+    List<DigestEntry> suggested =
+        new ProblemDigest(status.keysets(), text).entries(own, Set.of(name), notes).stream()
+            .filter(it -> it.level() == Level.OPTIONAL)
+            .toList();
     return new KeysetRow(name, keyset, notes.apply(name), text)
-        .draw(problem, status.keysets().size() <= MAX_OPEN);
+        .draw(problem, suggested, status.keysets().size() <= FEW);
   }
 
   private Markup footer() {

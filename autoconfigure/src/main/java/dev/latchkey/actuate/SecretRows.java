@@ -27,7 +27,7 @@ record SecretRows(PageText text) {
             PageRow.cell("Version " + secret.version(), secret.stale() ? "stale" : ""),
             lease == null
                 ? PageRow.cell(
-                    "Follows the store", Markup.of("confirmed %s", text.distance(confirmed)))
+                    "Follows the store", Markup.of("confirmed %s", text.age(confirmed)))
                 : lease(lease),
             PageRow.cell(secret.reference()),
             PageRow.state(worst, secret.problem() == null && !secret.stale())),
@@ -116,9 +116,8 @@ record SecretRows(PageText text) {
     return PageRow.line(
         lookup.property(),
         PageRow.cell(lookup.version() == null ? "" : "Version " + lookup.version()),
-        PageRow.cell(Markup.of("Read %s", text.distance(lookup.readAt()))),
-        PageRow.cell(lookup.reference()),
-        PageRow.cell(""));
+        PageRow.cell(Markup.of("Read %s", text.age(lookup.readAt()))),
+        PageRow.cell(lookup.reference()));
   }
 
   static Markup hidden(HiddenReference it) {

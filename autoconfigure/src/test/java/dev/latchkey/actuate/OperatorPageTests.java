@@ -38,7 +38,7 @@ final class OperatorPageTests {
   void leadsFromAYoungKeyToItsDestruction() {
     assertThat(page())
         .contains("not counted on this instance", "<summary>To count the rows of each key")
-        .doesNotContain("class=\"axis", "<li class=\"action\">");
+        .doesNotContain("class=\"axis", "class=\"entries");
     long generation = latchkey.keyset("orders").generation();
     cards.rows.set(3);
     endpoint.perform("orders", "count", null, null);
@@ -60,7 +60,7 @@ final class OperatorPageTests {
 
     latchkey.advance(Duration.ofDays(7));
     assertThat(page())
-        .contains("<b>Destroy key " + key, "class=\"axis", "action=destroy", "key=" + key)
+        .contains("Destroy key " + key + "</b>", "class=\"axis", "action=destroy", "key=" + key)
         .doesNotContain("KEY_ID");
 
     cards.rows.set(3);

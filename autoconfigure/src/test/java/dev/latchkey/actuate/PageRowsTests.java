@@ -12,6 +12,7 @@ import dev.latchkey.actuate.RotationDescriptor.Policy;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
@@ -69,10 +70,10 @@ final class PageRowsTests {
     Map<String, Keyset> keysets = new TreeMap<>(Map.of("audit", keyset()));
     next = new Next("promote", "9", inDays(9), null);
     keysets.put("tokens", keyset());
-    assertThat(words(page(keysets))).contains("Next rotation: tokens, in 9 days");
+    assertThat(words(page(keysets))).contains("Next rotation in 9 days: tokens Keysets");
 
     keysets.put("visits", keyset());
-    assertThat(words(page(keysets))).contains("Next rotation: tokens and 1 more, in 9 days");
+    assertThat(words(page(keysets))).contains("Next rotation in 9 days: tokens, visits Keysets");
   }
 
   @ParameterizedTest
@@ -136,6 +137,53 @@ final class PageRowsTests {
     problems.add(ProblemKind.warning("frozen").reported("no").about(Subject.keyset("orders")));
     problems.add(ProblemKind.info("step").reported("no").about(Subject.keyset("orders")));
     assertThat(closedRow()).endsWith(" Warning frozen");
+  }
+
+  @Test
+  void marksEveryKeysetThatSharesAProblem() {
+    add(KeyState.ACTIVE, null);
+    Text shared = new Text(List.of(new Subject.Shared(List.of("audit", "orders"))));
+    problems.add(
+        ProblemKind.NOT_BACKED_UP.of("no backup is recorded%s", shared).act("Back up.").about(Subject.keyset("audit")));
+
+    assertThat(closedRow()).endsWith(" Critical key-not-backed-up");
+    assertThat(page(Map.of()))
+        .containsSubsequence("2 keysets: no backup is recorded</b>", "audit, orders");
+  }
+
+  @Test
+  void drawsOneCardForAlikeProblemsAndFoldsALongListOfRequests() {
+    for (int i = 0; i < 12; i++) {
+      problems.add(
+          ProblemKind.warning("old")
+              .of("the key is old")
+              .send(Request.rotate().forced("Reads may fail."))
+              .about(Subject.keyset("k" + i)));
+    }
+
+    assertThat(page(Map.of()))
+        .containsOnlyOnce("the key is old")
+        .containsSubsequence(
+            "12 keysets", "warning: old", "k0, k1", "Reads may fail.", "Show the 12 commands", "rotation/k0", "rotation/k11");
+  }
+
+  @Test
+  void namesASuggestionOnTheRowAndKeepsItsCommandInside() {
+    add(KeyState.RETIRED, count(5, 1, /* isComplete= */ true));
+    add(KeyState.ACTIVE, count(5, 1, /* isComplete= */ true));
+
+    assertThat(closedRow()).endsWith("Suggested: Re-encrypt");
+    assertThat(page(Map.of("orders", keyset(), "visits", keyset())))
+        .containsSubsequence("<h3>orders", "rotation/orders", "<h3>visits", "rotation/visits")
+        .containsOnlyOnce("rotation/orders")
+        .doesNotContain("What to do");
+  }
+
+  @Test
+  void neverPutsACountIntoTheFuture() {
+    add(KeyState.ACTIVE, count(5, -1, /* isComplete= */ true));
+
+    assertThat(closedRow()).contains("counted 1 second ago");
   }
 
   @Test

@@ -15,6 +15,8 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
@@ -59,7 +61,7 @@ class RotationPageTests {
     assertThat(page)
         .containsSubsequence(
             "2 warnings",
-            "Requires attention",
+            "What to do",
             "<code>vault operator unseal</code>",
             "<b>Risk:</b> Reads may fail.",
             "<code>curl <span>-H</span> &#39;Content-Type: application/json&#39; <span>-d</span>"
@@ -73,7 +75,7 @@ class RotationPageTests {
   @Test
   void beginsWithABannerOnlyIfARestartCanLoseKeys() {
     assertThat(page(KIND.of("it is gone").act("DO NOT RESTART: restore it."), example()))
-        .containsSubsequence("role=\"alert\"><strong>DO NOT RESTART", "Requires attention");
+        .containsSubsequence("role=\"alert\"><strong>DO NOT RESTART", "What to do");
     assertThat(page(KIND.of("row 'DO NOT RESTART' failed").act("Repair it."), example()))
         .doesNotContain("role=\"alert\"");
   }
@@ -86,8 +88,8 @@ class RotationPageTests {
             .about(Subject.keyset("orders"));
 
     assertThat(page(problem, example()))
-        .contains(
-            "Keyset orders: rows of `a` wait<div><b>Run:</b> <code>drop `a`</code></div><div><b>Run:</b> <code>erase</code></div></li>");
+        .containsSubsequence(
+            "Keyset orders: rows of `a` wait</b>", "<code>drop `a`</code>", "<code>erase</code>");
   }
 
   @Test
@@ -187,16 +189,17 @@ class RotationPageTests {
 
   @Test
   void showsTheMostUrgentProblemFirst() {
-    List<Problem> problems =
+    List<Problem> found =
         List.of(
             ProblemKind.info("step").reported("Continue."),
             ProblemKind.critical("loss").reported("Act now."));
+    List<Problem> problems = new ProblemList(List.<ProblemSource>of(() -> found)).current();
 
     assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
         .containsSubsequence(
             "status attention critical",
-            "critical: loss</span> Act now.",
-            "info: step</span> Continue.");
+            "Act now.", "critical: loss",
+            "Continue.", "info: step");
   }
 
   @Test

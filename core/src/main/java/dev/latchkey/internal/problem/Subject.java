@@ -1,11 +1,28 @@
 package dev.latchkey.internal.problem;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The keyset, secret or certificate that a problem concerns.
  *
  * @param name the name by which the endpoint knows it
  */
 public record Subject(String type, String name) {
+
+  /** The end of a finding that applies to several keysets, of which the first is its subject. */
+  public record Shared(List<String> keysets) {
+    @Override
+    public String toString() {
+      return "; this concerns the keysets " + String.join(", ", keysets);
+    }
+  }
+
+  /** Returns the subjects of a finding, with all keysets that share it. */
+  public static List<Subject> withShared(List<Subject> subjects, Text finding) {
+    Stream<String> shared = finding.all(Shared.class).flatMap(it -> it.keysets().stream());
+    return Stream.concat(subjects.stream(), shared.map(Subject::keyset)).distinct().toList();
+  }
 
   public static Subject keyset(String name) {
     return new Subject("Keyset", name);

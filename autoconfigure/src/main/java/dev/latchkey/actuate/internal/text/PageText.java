@@ -77,6 +77,11 @@ public record PageText(Instant now, Commands commands) {
         TimeText.distance(time, now));
   }
 
+  /** Draws the age of an event, which may have happened while the page was drawn. */
+  public Markup age(Instant time) {
+    return distance(time.isAfter(now) ? now : time);
+  }
+
   /** Formats a count with its noun, such as {@code 1 key} and {@code 1,200 keys}. */
   public static String count(long count, String noun) {
     return "%s %s%s".formatted(Text.number(count), noun, count == 1 ? "" : "s");

@@ -126,8 +126,7 @@ public final class KeysetProblems {
         ? first
         : first
             .withFinding(
-                Text.of(
-                    "%s; this concerns the keysets %s", first.finding(), String.join(", ", names)))
+                first.finding().plus(new Text(List.of(new Subject.Shared(names)))))
             .with(
                 first
                     .remedy()
