@@ -72,9 +72,32 @@ record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
     List<String> block = OperatorBlock.of(single.stream().filter(OperatorBlock::takes).toList());
     List<DigestEntry> merged =
         Groups.of(single, ProblemDigest::shape).stream().map(ProblemDigest::merged).toList();
-    return Groups.of(withCommonCommands(merged), ProblemDigest::resolution).stream()
-        .flatMap(it -> sharing(it, OperatorBlock.takes(it.get(0)) ? block : List.of()).stream())
-        .toList();
+    List<DigestEntry> shown = new ArrayList<>();
+    for (List<DigestEntry> group :
+        Groups.of(withCommonCommands(merged), ProblemDigest::resolution)) {
+      sharing(group, OperatorBlock.takes(group.get(0)) ? block : List.of())
+          .forEach(it -> shown.add(unlessShown(it, shown)));
+    }
+    return shown;
+  }
+
+  /** One run can resolve a more urgent problem too, such as an index that accepts duplicates. */
+  private static DigestEntry unlessShown(DigestEntry entry, List<DigestEntry> above) {
+    Remedy own = entry.remedy();
+    boolean isShown =
+        isOf(OF_ENDING_KEYS, entry)
+            && !(own.commands().isEmpty() && own.requests().isEmpty())
+            && above.stream().anyMatch(it -> steps(it.remedy()).equals(steps(own)));
+    return isShown
+        ? entry.with(
+            Remedy.act(own.text().then(Text.of("An entry above has the command."))),
+            List.of(),
+            false)
+        : entry;
+  }
+
+  private static Object steps(Remedy remedy) {
+    return List.of(remedy.commands(), remedy.requests(), remedy.risks());
   }
 
   private DigestEntry withCommands(DigestEntry entry) {
@@ -158,7 +181,7 @@ record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
       return OperatorBlock.class;
     }
     if (!remedy.commands().isEmpty() && (isOf(OF_BACKUPS, entry) || isOf(OF_ENDING_KEYS, entry))) {
-      return List.of(remedy.commands(), remedy.requests(), remedy.risks());
+      return steps(remedy);
     }
     return Arrays.asList(entry.kind(), entry.subjects(), remedy);
   }

@@ -20,6 +20,7 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import java.time.Instant;
 import java.util.List;
@@ -118,6 +119,15 @@ class ProblemDigestTests {
     add("d");
     assertThat(commands(data("a"), data("b")))
         .containsExactly("reencrypt keyset=a", "reencrypt keyset=b");
+  }
+
+  @Test
+  void showsTheRunOfAMoreUrgentProblemOnce() {
+    add("a", compromised(1));
+    Problem index = UnguardedRows.of("rows of a.b").about(Subject.keyset("a"));
+
+    assertThat(commands(index, backup("a"), data("a"))).containsExactly("reencrypt keyset=a");
+    assertThat(lines(index, data("a"))).endsWith("          Do: An entry above has the command.");
   }
 
   @Test

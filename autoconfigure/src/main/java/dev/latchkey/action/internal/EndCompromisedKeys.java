@@ -87,11 +87,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     batch.skip(
         keyset.name(),
         "It has compromised keys that are not scheduled for destruction."
-            + uncounted
-                .of(keyset)
-                .map(" %s Such data is lost with these keys."::formatted)
-                .orElse("")
-            + (UncountedData.onlySigns(keyset) ? "" : " " + CompromisedKeys.BEFORE_SCHEDULING),
+            + uncounted.of(keyset).map(" %s"::formatted).orElse("")
+            + (UncountedData.onlySigns(keyset)
+                ? ""
+                : " " + CompromisedKeys.BEFORE_SCHEDULING + " Unmoved data is lost."),
         batch.command(KeyAction.SCHEDULE_DESTROY.text(), keyset.name(), Option.COMPROMISED));
   }
 

@@ -51,7 +51,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
       batch.next(
           8,
           CompromisedKeys.BEFORE_SCHEDULING
-              + " Older dumps need the compromised keys. Only if the drill passes, schedule the destruction of those keys, which is step 9.",
+              + " Older dumps need the compromised keys. Schedule their destruction only if the drill passes.",
           batch.command(KeyAction.SCHEDULE_DESTROY.text(), "", Option.COMPROMISED));
     }
   }

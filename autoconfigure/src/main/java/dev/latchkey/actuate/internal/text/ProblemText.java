@@ -38,7 +38,7 @@ public final class ProblemText {
   }
 
   /**
-   * Returns the lines of entries. A block stands between two empty lines.
+   * Returns the lines of entries. Empty lines surround a block.
    *
    * @param vault the address of Vault
    */

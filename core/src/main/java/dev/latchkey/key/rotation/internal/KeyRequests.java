@@ -228,7 +228,7 @@ record KeyRequests(
   private Stream<Text> risks(KeyAction action, @Nullable Long key, RotationPlanner planner) {
     return key == null || !ENDS_USE.contains(action)
         ? Stream.empty()
-        : Stream.concat(otherUses(key).stream(), lateWrites(key, planner).stream());
+        : Stream.concat(otherUses(key), lateWrites(key, planner).stream());
   }
 
   private Optional<Text> lateWrites(long key, RotationPlanner planner) {
@@ -242,16 +242,16 @@ record KeyRequests(
                     Text.detail(replaced.truncatedTo(ChronoUnit.SECONDS).toString(), "recently")));
   }
 
-  private Optional<Text> otherUses(long key) {
+  private Stream<Text> otherUses(long key) {
     boolean counted = data.isCounted();
     if (counted && uses.isKnownToBeUnused(key)) {
-      return Optional.empty();
+      return Stream.empty();
     }
     Text found =
         counted
             ? Text.of("no references to %s were found, but", Text.key(key))
             : Text.of("references to %s are not counted, and", Text.key(key));
-    return Optional.of(Text.of("%s other instances may use it; %s", found, uses.text(key)));
+    return Stream.of(Text.of("%s other instances may use it", found), Text.valueOf(uses.text(key)));
   }
 
   /** Returns the warning for a rotation that is stored, but that needs more than time. */

@@ -189,7 +189,7 @@ class KeyActionTests {
     Instance orders = rotated("AES256_GCM", false);
     long old = orders.id(0);
     String uncounted =
-        "Keyset orders: references to key %d are not counted, and other instances may use it; "
+        "Keyset orders: references to key %d are not counted, and other instances may use it. Keyset orders: "
             .formatted(old);
 
     assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false, "unknown"))
@@ -304,7 +304,7 @@ class KeyActionTests {
 
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
         .endsWith(
-            "; its uses on this instance are not counted, since its output carries no key ID");
+            ": its uses on this instance are not counted, since its output carries no key ID");
   }
 
   @Test

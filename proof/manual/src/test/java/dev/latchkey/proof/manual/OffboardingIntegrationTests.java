@@ -256,7 +256,7 @@ class OffboardingIntegrationTests {
         .containsExactly(options(commands(9, 2).get(1)));
     int followed = 0;
     while (status.contains("Run: ")) {
-      assertThat(++followed).as(status).isLessThanOrEqualTo(4); // three rounds, and a backup
+      assertThat(++followed).as(status).isLessThanOrEqualTo(5); // three rounds, two backups
       String output =
           shop.jar(find("(?<=Run: ).*", status).get(0).replace("output=.", "output=/backups"))
               .out();
@@ -407,7 +407,8 @@ class OffboardingIntegrationTests {
     String output = follow(commands.get(2), 4);
     assertThat(left(output)).as(output).containsExactly("files");
     assertThat(output)
-        .contains("keyset customers-index is complete", options(commands(9, 2).get(0)))
+        .contains("keyset customers-index is complete")
+        .containsSubsequence("Next: ", "run the drill", "step 8", options(commands(9, 2).get(0)))
         .doesNotContain("old-documents", "needs no");
     shop.visitors.pauseWrites(false);
     shop.visitors.assertNothingIsLost();
