@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Computes each answer once. Unlike with {@code computeIfAbsent}, it may need further answers. */
+/** Computes each result once. Unlike with {@code computeIfAbsent}, it may need further results. */
 final class Memo<K, V> {
 
-  private final Map<K, V> answers = new HashMap<>();
+  private final Map<K, V> results = new HashMap<>();
   private final Function<K, V> compute;
 
   Memo(Function<K, V> compute) {
@@ -15,11 +15,11 @@ final class Memo<K, V> {
   }
 
   V get(K key) {
-    V answer = answers.get(key);
-    if (answer == null) {
-      answer = compute.apply(key);
-      answers.put(key, answer);
+    V result = results.get(key);
+    if (result == null) {
+      result = compute.apply(key);
+      results.put(key, result);
     }
-    return answer;
+    return result;
   }
 }
