@@ -2,8 +2,11 @@ package dev.latchkey.command.internal.build;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
@@ -15,6 +18,14 @@ final class BuildFiles {
   private final Memo<Path, MavenBuild> maven = new Memo<>(it -> MavenBuild.in(it, this::pom));
   private final Memo<Path, Optional<GradleModules>> settings =
       new Memo<>(it -> GradleModules.in(it, this));
+
+  private final Memo<Element, Map<String, List<Element>>> managed =
+      new Memo<>(
+          pom ->
+              PomXml.at(pom, "dependencyManagement/dependencies/dependency")
+                  .collect(
+                      Collectors.groupingBy(
+                          it -> PomXml.text(it, "artifactId").filter(name -> !name.contains("${")).orElse(""))));
 
   /** Returns the root element; empty if the file is missing or cannot be read. */
   Optional<Element> pom(Path file) {
@@ -32,6 +43,11 @@ final class BuildFiles {
 
   MavenBuild maven(Path module) {
     return maven.get(module);
+  }
+
+  /** Returns the managed dependencies of a POM with a name, and those whose name has a property. */
+  Stream<Element> managed(Element pom, String artifact) {
+    return Stream.of(artifact, "").flatMap(it -> managed.get(pom).getOrDefault(it, List.of()).stream());
   }
 
   GradleBuild gradle(Path module) {

@@ -18,7 +18,7 @@ import org.w3c.dom.Element;
  *
  * @param modules finds the directory of a module by its group and artifact
  */
-record MavenDependencies(MavenBuild build, BiFunction<String, String, Optional<Path>> modules) {
+record MavenDependencies(MavenBuild build, BuildFiles files, BiFunction<String, String, Optional<Path>> modules) {
 
   private static final String DECLARED = "dependencies/dependency";
 
@@ -96,8 +96,9 @@ record MavenDependencies(MavenBuild build, BiFunction<String, String, Optional<P
 
   /** The texts in a dependency, and then in its entries in {@code dependencyManagement}. */
   private Stream<String> managed(Element dependency, String path) {
-    return Stream.concat(Stream.of(dependency), build.at("dependencyManagement/" + DECLARED))
-        .filter(it -> text(it, "artifactId").equals(text(dependency, "artifactId")))
+    String name = text(dependency, "artifactId");
+    return Stream.concat(Stream.of(dependency), build.poms().stream().flatMap(it -> files.managed(it, name)))
+        .filter(it -> text(it, "artifactId").equals(name))
         .filter(it -> !isForTests(it))
         .flatMap(it -> at(it, path))
         .map(build::textOf);
