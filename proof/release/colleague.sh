@@ -38,9 +38,8 @@ start_from_archive() {
 
 # Usage: upgrade_with_add_to LATCHKEY_CLONE
 upgrade_with_add_to() {
-  "$1/add-to" "$author" >"$work/printed"
-  python3 "$proof/paste.py" "$work/printed" "$author"
-  # Maven's lines differ from the earlier ones in the version alone, and Gradle's do not change.
+  "$1/add-to" "$author" --apply >"$work/printed"
+  # In the pasted lines, only Maven's version changes.
   diff <(git -C "$author" diff --numstat settings.gradle build.gradle pom.xml) <(printf '1\t1\t%s\n' pom.xml)
   commit "Upgrade Latchkey"
   build_as_colleague "$(ls "$author/.mvn/latchkey/dev/latchkey/latchkey-core")"

@@ -37,11 +37,10 @@ def main(printed: str, application: Path) -> None:
     ElementTree.indent(pom)
     pom.write(application / "pom.xml")
 
-    if "    apply " in printed:
-        apply, starter = block(printed, "apply "), block(printed, "implementation")
-        for name, lines in {"settings.gradle": apply, "build.gradle": f"{apply}dependencies {{\n{starter}}}\n"}.items():
-            gradle = application / name
-            gradle.write_text(gradle.read_text().split(GRADLE_MARK)[0] + GRADLE_MARK + lines)
+    apply, starter = block(printed, "apply "), block(printed, "implementation")
+    for name, lines in {"settings.gradle": apply, "build.gradle": f"{apply}dependencies {{\n{starter}}}\n"}.items():
+        gradle = application / name
+        gradle.write_text(gradle.read_text().split(GRADLE_MARK)[0] + GRADLE_MARK + lines)
 
 
 if __name__ == "__main__":

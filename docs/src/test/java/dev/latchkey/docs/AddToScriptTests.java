@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code add-to} with a script in place of Maven. {@code .ci/release} uses the real build. */
 @Tag("slow")
@@ -23,7 +24,7 @@ class AddToScriptTests {
         case $each in
           */pom.xml) version=$(sed 's/<[^>]*>//g' "$each") ;;
           -DaltDeploymentRepository=*) repository=${each#*file://} ;;
-          --fail) exit 1 ;;
+          --fail | --apply) exit 1 ;;
         esac
       done
       for artifact in latchkey-bom latchkey-command; do
@@ -33,6 +34,16 @@ class AddToScriptTests {
         done
       done
       """;
+
+  /** {@code AddToTests} covers the class that this script replaces. */
+  private static final String JAVA =
+      """
+      #!/bin/sh
+      test -f "$2" && grep -q '<latchkey.version>1' "$5" && test ! -e refuse || exit 1
+      echo "Edited ${6#"$(pwd -P)"/} for ${7#"$(pwd -P)"/}"
+      """;
+
+  private static final String APPLY = "JAVA_HOME=$(pwd -P) clone/add-to ";
 
   private static final String MILESTONE =
       Page.of("add-to").text().replaceFirst("(?s).*next_milestone=(\\d+).*", "$1");
@@ -44,10 +55,11 @@ class AddToScriptTests {
   @BeforeEach
   void createRepositories() throws IOException {
     Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("mvn"), MAVEN);
+    Files.writeString(directory.resolve("bin/java"), JAVA);
     assertThat(
             run(
                 """
-                chmod +x bin/mvn
+                chmod +x bin/mvn bin/java
                 mkdir -p clone/proof 'my shop/apps/web'
                 cp -p "$0/add-to" clone
                 cp -R "$0/proof/release" clone/proof
@@ -77,6 +89,33 @@ class AddToScriptTests {
         .isEmpty();
     assertThat(run("ls b/.mvn/latchkey/dev/latchkey/latchkey-command/*").lines())
         .containsExactlyInAnyOrder(file + ".jar", file + ".jar.sha1", file + ".pom");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'my shop/apps/web' --apply", "--apply 'my shop/apps/web' -U"})
+  void editsThePomsInsteadOfPrintingTheirLines(String arguments) throws IOException {
+    run("echo '<module>./apps/web</module>' >'my shop/pom.xml'; touch 'my shop/apps/web/pom.xml'");
+
+    assertThat(run(APPLY + arguments + "; echo exit $?"))
+        .contains("Edited my shop for my shop/apps/web", "COPY .mvn .mvn", "external:*", "exit 0")
+        .doesNotContain("<latchkey.version>", "Warning");
+  }
+
+  @Test
+  void printsTheLinesWhenThePomsCannotBeEdited() throws IOException {
+    assertThat(run("touch refuse; " + APPLY + "'my shop' --apply; echo exit $?"))
+        .containsSubsequence(
+            "No POM was changed", "<latchkey.version>", "external:*", "unzip", "exit 1");
+  }
+
+  @Test
+  void saysThatItEditsNoGradleBuild() throws IOException {
+    run("mv 'my shop/pom.xml' 'my shop/build.gradle'");
+    commit("my shop");
+
+    assertThat(run(APPLY + "'my shop' --apply; echo exit $?; git -C 'my shop' status -s"))
+        .containsSubsequence("No build file of Gradle was edited", "apply from:")
+        .endsWith("exit 0\n?? gradle/\n");
   }
 
   @Test

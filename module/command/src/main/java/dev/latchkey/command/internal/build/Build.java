@@ -164,6 +164,13 @@ public final class Build {
     return dependencies().anyMatch(it -> it.scope() == Dependency.Scope.MAIN && it.is(artifact));
   }
 
+  /** Returns whether the POM or a parent, also one in the local repository, has an artifact. */
+  public boolean hasInPoms(String artifact) {
+    return files.maven(directory).poms().stream()
+        .flatMap(Dependency::inPom)
+        .anyMatch(it -> it.is(artifact));
+  }
+
   /** Whether the name of any dependency has a word, such as {@code flyway}. */
   public boolean hasInAnyScope(String word) throws IOException {
     Pattern pattern = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");

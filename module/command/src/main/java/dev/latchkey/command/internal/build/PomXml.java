@@ -20,26 +20,26 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads the elements of a POM. */
-final class PomXml {
+public final class PomXml {
 
   private PomXml() {}
 
-  static Optional<String> text(Element parent, String name) {
+  public static Optional<String> text(Element parent, String name) {
     return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
   }
 
-  static Stream<Element> children(Element parent, String name) {
+  public static Stream<Element> children(Element parent, String name) {
     return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
   }
 
   /** The elements at a path such as {@code build/plugins/plugin}. */
-  static Stream<Element> at(Element parent, String path) {
+  public static Stream<Element> at(Element parent, String path) {
     String[] names = path.split("/", 2);
     return children(parent, names[0])
         .flatMap(each -> names.length == 1 ? Stream.of(each) : at(each, names[1]));
   }
 
-  static Stream<Element> all(NodeList nodes) {
+  public static Stream<Element> all(NodeList nodes) {
     return IntStream.range(0, nodes.getLength())
         .mapToObj(nodes::item)
         .filter(Element.class::isInstance)
@@ -56,7 +56,7 @@ final class PomXml {
   }
 
   /** Maven accepts more than XML does: the entities of HTML, and bytes in another encoding. */
-  static Optional<Element> read(TextFile file) {
+  public static Optional<Element> read(TextFile file) {
     String lenient =
         TextFile.withoutMark(file.text())
             .strip()
