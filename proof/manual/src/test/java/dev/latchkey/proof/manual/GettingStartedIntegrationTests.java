@@ -2,18 +2,19 @@ package dev.latchkey.proof.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.command.internal.addto.AddTo;
 import dev.latchkey.proof.manual.Page.Block;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +27,23 @@ class GettingStartedIntegrationTests {
 
   private static final String PASSWORD = "Tq7vKp2mXw9zLr4d";
 
-  private static final String GOAL = "mvn -q dev.latchkey:latchkey-maven-plugin:0.1.0-SNAPSHOT:";
+  private static final String GOAL = "mvn -q latchkey:";
 
-  private static final String RUN = "mvn spring-boot:run \"-Dspring-boot.run.profiles=";
+  private static final String RUN = "mvn -q spring-boot:run";
+
+  /** Shows what the application's code sees in the column. */
+  private static final String CONTROLLER =
+      """
+      import org.springframework.web.bind.annotation.*;
+
+      @RestController
+      record Ibans(jakarta.persistence.EntityManager entities) {
+        @GetMapping("/iban")
+        String iban() {
+          return entities.find(Customer.class, 1L).iban;
+        }
+      }
+      """;
 
   /** What differs between two runs: an omission, a ciphertext, a month, and any number. */
   private static final Pattern VARYING =
@@ -46,24 +61,31 @@ class GettingStartedIntegrationTests {
       JdbcClient database = JdbcClient.create(new SingleConnectionDataSource(connection, true));
       database.sql("create table customer (id bigint primary key, name text, iban text)").update();
       database.sql("insert into customer values (1, 'Alice', 'DE02120300000000202051')").update();
+      shop.append("pom.xml", Shop.pom(""));
 
-      Page page = Page.of("start/getting-started.md");
-      // The last example has no step of its own, so it starts with the application.
-      Sources.write(shop.project, "Accounts", page.section("Encrypt without JPA").first("java"));
-      List<Block> blocks = page.blocks();
+      StringBuilder printed = new StringBuilder();
+      List<Block> blocks = Page.of("start/getting-started.md").blocks();
       for (int i = 0; i < blocks.size(); i++) {
         Block block = blocks.get(i);
         switch (block.language()) {
           case "properties" -> addProperties(shop, block.text());
           case "java" -> Sources.write(shop.project, "Block" + i, block.text());
-          case "xml" -> shop.append("pom.xml", Shop.pom(block.text()));
-          case "groovy" -> assertThat(block.text()).contains(coordinates(page.first("xml")));
-          case "sh" -> assertShows(blocks.get(++i), run(shop, block.text().strip()), shop);
-          case "sql" -> awaitRow(database, block, blocks.get(++i), shop);
+          case "xml" -> addJpa(shop, block.text());
+          case "sh" -> {
+            String output = run(shop, block.text().strip());
+            assertShows(blocks.get(++i), output, shop);
+            printed.append(output);
+          }
+          case "sql" ->
+              assertShows(
+                  blocks.get(++i), database.sql(block.text()).query(String.class).single(), shop);
           default -> throw new AssertionError("No step leads to " + block);
         }
       }
 
+      assertThat(run(shop, "curl -s localhost:8080/iban")).isEqualTo("DE02120300000000202051");
+      assertThat(shop.project.resolve("status.html")).content().contains("customers");
+      assertThat(printed).doesNotContain(PASSWORD, "ERROR");
       assertThat(shop.project.resolve("src/main/resources/application.properties"))
           .content()
           .doesNotContain(PASSWORD);
@@ -73,13 +95,23 @@ class GettingStartedIntegrationTests {
     }
   }
 
-  /** Returns Maven's dependencies as Gradle writes them. */
-  private static List<String> coordinates(String xml) {
-    return Pattern.compile("<groupId>(.+)</.+\\s+<artifactId>(.+)</.+\\s+<version>(.+)</")
-        .matcher(xml)
-        .results()
-        .map(each -> String.join(":", each.group(1), each.group(2), each.group(3)))
-        .toList();
+  private static void addJpa(Shop shop, String dependency) throws IOException {
+    Path pom = shop.project.resolve("pom.xml");
+    Files.writeString(
+        pom, Files.readString(pom).replaceFirst("(?m)^  <dependencies>", "$0" + dependency));
+    Sources.write(shop.project, "Ibans", CONTROLLER);
+  }
+
+  /** Does what the script does after it has built Latchkey. */
+  private static String addTo(Shop shop) throws IOException {
+    String lines = Files.readString(Path.of("../../proof/release/lines/maven.md"));
+    Path file = shop.home.resolve("lines");
+    Files.writeString(file, lines.replace("@latchkey@", "0.1.0-M13-g1a2b3c4d"));
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output);
+    String project = shop.project.toString();
+    assertThat(AddTo.run(writer, writer, file.toString(), project, project)).isZero();
+    return output.toString();
   }
 
   /** The first line is a comment with the name of the file. */
@@ -91,8 +123,15 @@ class GettingStartedIntegrationTests {
   }
 
   private static String run(Shop shop, String command) throws Exception {
+    if (command.equals("./add-to ../shop --apply")) {
+      return addTo(shop);
+    }
     if (command.startsWith(RUN)) {
-      return shop.start(command.substring(RUN.length()).replace("\"", ""));
+      String arguments =
+          command
+              .substring(RUN.length())
+              .replaceFirst(" \"-Dspring-boot.run.arguments=(.*)\"", "$1");
+      return shop.start(arguments.isEmpty() ? List.of() : List.of(arguments.split(" ", -1)));
     }
     if (command.startsWith(GOAL)) {
       List<String> words =
@@ -109,16 +148,6 @@ class GettingStartedIntegrationTests {
     assertThat(command).startsWith("curl ").contains(" localhost:8080/");
     return shop.outputOf(
         new ProcessBuilder("sh", "-c", command.replace(":8080/", ":" + shop.port + "/")));
-  }
-
-  /** Re-encryption runs in the background. */
-  private static void awaitRow(JdbcClient database, Block query, Block shown, Shop shop) {
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
-        .pollInSameThread()
-        .untilAsserted(
-            () ->
-                assertShows(shown, database.sql(query.text()).query(String.class).single(), shop));
   }
 
   /** The output contains the lines of the block, in their order. */

@@ -92,8 +92,9 @@ final class Shop implements AutoCloseable {
     return output;
   }
 
-  /** Does what {@code spring-boot:run} does, and returns the log of the startup. */
-  String start(String profile) throws IOException {
+  /** Does what {@code spring-boot:run} does, and returns the log of the startup or the action. */
+  String start(List<String> arguments) throws IOException {
+    close();
     Path classes = Sources.compile(project);
     try (Stream<Path> resources = Files.list(project.resolve("src/main/resources"))) {
       for (Path each : resources.toList()) {
@@ -109,8 +110,8 @@ final class Shop implements AutoCloseable {
             "-Dlogging.pattern.console=%p %m%n",
             "shop.Shop",
             "--spring.flyway.enabled=false",
-            "--spring.profiles.active=" + profile,
             "--server.port=" + port);
+    java.command().addAll(arguments);
     java.environment().put("container", "podman");
     Process started =
         java.directory(project.toFile())
@@ -120,7 +121,8 @@ final class Shop implements AutoCloseable {
     application = started;
     Awaitility.await()
         .atMost(Duration.ofMinutes(3))
-        .until(() -> !started.isAlive() || Files.readString(log).contains("/actuator/rotation"));
+        .until(() -> !started.isAlive() || Files.readString(log).contains("Latchkey: keysets"));
+    assertThat(started.isAlive() || started.exitValue() == 0).as(Files.readString(log)).isTrue();
     return Files.readString(log);
   }
 
