@@ -24,7 +24,7 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
     }
     if (plan.takesTextForValues(Stage.ENCRYPT)) {
       lines.add(
-          "If a converter has already encrypted these rows, name it in @Formerly(converter=...).");
+          "If a converter encrypted these rows, name it in @Formerly(converter=...).");
     }
     plan.before(Stage.ENCRYPT)
         .filter(each -> each.mode() != Plaintext.ACCEPT)
@@ -66,12 +66,12 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
 
   private String pausedWrites() {
     return plan.all().flatMap(TablePlan::alteredIndexes).findAny().isPresent()
-        ? ". Keep all writes paused until each command has succeeded"
+        ? ". Keep all writes paused until each command succeeds"
         : plan.all()
             .flatMap(TablePlan::uniqueAfterRun)
             .map(each -> each.attribute().toString())
             .reduce((first, second) -> first + ", " + second)
-            .map(". Keep writes to %s paused until reencrypt has succeeded"::formatted)
+            .map(". Keep writes to %s paused until reencrypt succeeds"::formatted)
             .orElse("");
   }
 
