@@ -140,7 +140,7 @@ final class Action {
     }
     BackupSummary contents = backup.contents();
     logger.info(
-        "Saved the backup {} for key {} (SHA-256 {})",
+        "Saved the backup {}, encrypted for backup key {} (SHA-256 {})",
         backup.file(),
         contents.recipient(),
         contents.sha256());

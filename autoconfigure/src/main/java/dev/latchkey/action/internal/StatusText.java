@@ -170,7 +170,7 @@ final class StatusText {
     RotationDescriptor.Kms kms = keyset.kms();
     if (kms != null && kms.version() != null) {
       line(
-          "  Wrapped by %s, version %s%s"
+          "  The keyset is encrypted with the KMS key %s, version %s%s"
               .formatted(
                   kms.key(),
                   kms.version(),

@@ -79,7 +79,7 @@ public record ShellRoute(ShellVariables shell, Purpose purpose, Consumer<String>
     }
     Way chosen = ways.size() == 1 ? ofShell : firstThatReaches(ways);
     if (!chosen.variables().isEmpty()) {
-      notes.accept("Connecting with " + chosen.name());
+      notes.accept("Connecting to Vault with this shell's " + chosen.name());
     }
     new ShellTls(shell)
         .skipVerify()

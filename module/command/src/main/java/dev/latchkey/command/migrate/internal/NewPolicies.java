@@ -177,7 +177,7 @@ public final class NewPolicies {
 
   private static String title(List<Selection> users) {
     return users.stream()
-        .map(each -> each.equals(Selection.DEFAULT) ? "of the application" : "with " + each)
-        .collect(Collectors.joining(", and ", "Vault policy ", ""));
+        .map(each -> each.equals(Selection.DEFAULT) ? "by default" : "with " + each)
+        .collect(Collectors.joining(", and ", "Vault policy that the application needs ", ""));
   }
 }
