@@ -77,7 +77,8 @@ final class CheckCommand implements Callable<Integer> {
 
   private final List<String> warnings = new ArrayList<>();
 
-  private final LineBreaks lineBreaks = new LineBreaks(warnings::add);
+  /** A key may have to keep its line break indefinitely, so this line leaves the verdict alone. */
+  private final LineBreaks lineBreaks = new LineBreaks(each -> console.line("WARNING  %s", each));
 
   private final Map<SecretReference, Set<String>> fieldsOfPaths = new HashMap<>();
   private String namespace = "";

@@ -126,7 +126,7 @@ class CheckCommandIntegrationTests {
             "/imported#key ends with a line break",
             "/rotating#key ends with a line break",
             "never from a key that has encrypted or signed",
-            "Warnings: 3")
+            "No problems")
         .doesNotContain("canary");
   }
 
