@@ -76,6 +76,7 @@ final class FailedStartupTests {
         arguments(Pair.class, "user:canary77", "For input string: \"******\""),
         arguments(Pair.class, "user:canary", "For input string: \"******\""),
         arguments(Partner.class, "{acme:'canary'}", "For input string: \"******\""),
+        arguments(Partner.class, "{a:\"O'Brien\",acme:'canary'}", "For input string: \"******\""),
         arguments(Analyzed.class, "canary", "****** does not begin with sk_"),
         arguments(Rejected.class, "first,canary7", "the secret of app.secret"));
   }

@@ -21,7 +21,8 @@ public final class SecretMask {
 
   private static final String WORD = "[A-Za-z][a-z]*";
 
-  private static final Pattern CONSTANT = Pattern.compile("'[^']*'|\\d{6,}");
+  private static final Pattern CONSTANT =
+      Pattern.compile("'(?:[^']|'')*+'|\"(?:[^\"]|\"\")*+\"|\\d{6,}");
 
   private static final int SHORTEST_UNQUOTED = 4;
   private static final int SHORTEST_PART = 6;
@@ -82,7 +83,15 @@ public final class SecretMask {
 
   /** Returns the values of a map or list in SpEL, each of which a bean may get on its own. */
   private static Stream<String> constantsIn(String secret) {
-    return CONSTANT.matcher(secret).results().map(it -> it.group().replace("'", ""));
+    return CONSTANT.matcher(secret).results().map(it -> unquoted(it.group()));
+  }
+
+  /** Between quotes, SpEL doubles a quote. */
+  private static String unquoted(String constant) {
+    String first = constant.substring(0, 1);
+    return "'\"".contains(first)
+        ? constant.substring(1, constant.length() - 1).replace(first + first, first)
+        : constant;
   }
 
   private static Stream<String> shortOnesIn(String message, Stream<String> pieces) {
