@@ -6,6 +6,7 @@ import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.BackupRecord;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connections;
@@ -49,7 +50,7 @@ public final class ConfiguredPolicies {
   /** Sealed secrets need no policy, unless they are about to move to Vault. */
   private static Access withoutSealed(Access access, ConfigurableEnvironment environment) {
     if (SecretsWithoutStore.in(environment).isEmpty()
-        || text("latchkey.vault.uri", environment).isPresent()) {
+        || !EffectiveProperty.text("latchkey.vault.uri", environment).isBlank()) {
       return access;
     }
     return new Access(

@@ -204,6 +204,8 @@ class SealedApplicationTests {
     fails("classpath:none.sealed does not exist");
     properties.put("latchkey.vault.uri", "unused");
     fails("secret copy --from sealed --to vault");
+    properties.put("latchkey.vault.uri", "${ADDRESS_THAT_IS_NOT_SET}");
+    fails("latchkey.vault.uri=${ADDRESS_THAT_IS_NOT_SET}");
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.StringUtils;
 
 /**
@@ -65,9 +66,19 @@ public final class SealedSettings {
     if (answers(environment) && text(VAULT, environment).isPresent()) {
       throw bothSet(
           EffectiveProperty.withOrigin(FILE, FILE, environment),
-          EffectiveProperty.withOrigin(VAULT, VAULT, environment),
+          EffectiveProperty.withOrigin(addressIn(environment), VAULT, environment),
           "Only one of them can answer vault@ references. To move to Vault, run `latchkey secret copy --from sealed --to vault`, and remove %s. Otherwise, remove %s."
               .formatted(FILE, VAULT));
+    }
+  }
+
+  /** Names the address, which counts as set even if its variable is not. */
+  private static String addressIn(Environment environment) {
+    try {
+      environment.getProperty(VAULT);
+      return VAULT;
+    } catch (PlaceholderResolutionException ex) {
+      return "%s=${%s}".formatted(VAULT, ex.getPlaceholder());
     }
   }
 
