@@ -5,7 +5,12 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.Launcher;
+import dev.latchkey.command.internal.build.Build;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +21,7 @@ import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +46,7 @@ class LargeBuildsTests {
     for (String line :
         List.of(
             "init --no-server --used-before no --apply", "migrate --apply", "policy", "check")) {
-      Map<Path, Long> opened = buildFilesOpenedBy(line, application);
+      Map<Path, Long> opened = buildFilesOpenedBy(() -> run(line, application));
 
       assertThat(opened).as(line).hasSizeGreaterThan(LIBRARIES);
       // the application's own file is also a text that migrate searches for secrets, and edits
@@ -54,23 +60,56 @@ class LargeBuildsTests {
     }
   }
 
+  /** The Maven plugin checks all applications of a root in this way. */
+  @Test
+  void readsEachPomOnceForAllApplicationsThatShareAModel() throws IOException {
+    TestProject root = new TestProject(home.toRealPath().resolve("build"));
+    write(root, /* isMaven= */ true);
+    Invocation shared =
+        new Invocation(
+            Launcher.of("latchkey"),
+            Map.of("LATCHKEY_STORE_TYPE", "memory"),
+            Build.in(root.directory()));
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, /* autoFlush= */ true);
+
+    Map<Path, Long> opened =
+        buildFilesOpenedBy(
+            () -> {
+              for (int i = LIBRARIES; i < MODULES; i++) {
+                String project = "--project=" + module(root, i).directory();
+                shared.run(LatchkeyCommand.class, out, out, "check", project);
+              }
+            });
+
+    assertThat(text.toString().lines())
+        .filteredOn("No problems"::equals)
+        .hasSize(MODULES - LIBRARIES);
+    assertThat(opened)
+        .hasSizeGreaterThan(MODULES)
+        .allSatisfy((file, count) -> assertThat(count).isOne());
+  }
+
+  private void run(String line, TestProject application) {
+    Run run =
+        new Terminal(Map.of("HOME", home.toString(), "USERPROFILE", home.toString()))
+            .latchkey(
+                Stream.concat(
+                        Stream.of(line.split(" ", -1)),
+                        Stream.of("--profiles=prod", "--project=" + application.directory()))
+                    .toArray());
+    assertThat(run.code()).as("%s", run).isZero();
+  }
+
   /** The JVM records each read, and one read returns all bytes of a small file. */
-  private Map<Path, Long> buildFilesOpenedBy(String line, TestProject application)
-      throws IOException {
+  private Map<Path, Long> buildFilesOpenedBy(Runnable commands) throws IOException {
     Path events = home.resolve("reads.jfr");
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileRead").withThreshold(Duration.ZERO).withoutStackTrace();
       recording.start();
-      Run run =
-          new Terminal(Map.of("HOME", home.toString(), "USERPROFILE", home.toString()))
-              .latchkey(
-                  Stream.concat(
-                          Stream.of(line.split(" ", -1)),
-                          Stream.of("--profiles=prod", "--project=" + application.directory()))
-                      .toArray());
+      commands.run();
       recording.stop();
       recording.dump(events);
-      assertThat(run.code()).as("%s", run).isZero();
     }
     return RecordingFile.readAllEvents(events).stream()
         .filter(it -> it.hasField("bytesRead") && it.getLong("bytesRead") > 0)

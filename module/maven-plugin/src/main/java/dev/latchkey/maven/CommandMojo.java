@@ -3,6 +3,7 @@ package dev.latchkey.maven;
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.ProjectLayout;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.StandardStreams;
 import java.io.File;
 import java.io.PrintWriter;
@@ -81,7 +82,7 @@ abstract class CommandMojo extends AbstractMojo {
     Optional<String> named = value("--project", given);
     if (reactor.size() > 1 && isCalledOnce()) {
       if (named.isEmpty() && !given.contains("--help") && !given.contains("-h")) {
-        runForApplications(new Reactor(reactor, layout(given), project), given);
+        runForApplications(new Reactor(reactor, layout(given), Build.in(project)), given);
         return;
       }
     } else if (!name.equals("audit") && reactor.size() > 1 && !isApplication(project, given)) {
@@ -89,7 +90,7 @@ abstract class CommandMojo extends AbstractMojo {
       getLog().info("Skipped: the module has no configuration of an application");
       return;
     }
-    requireSuccess(run(named.map(Path::of).orElse(project), given));
+    requireSuccess(run(named.map(Path::of).orElse(project), null, given));
   }
 
   /** On the command line, Maven calls a goal that needs no project for the first module only. */
@@ -103,14 +104,14 @@ abstract class CommandMojo extends AbstractMojo {
     List<Path> applications =
         coversEachApplication() ? modules.applications() : List.of(modules.onlyApplication());
     if (applications.size() == 1) {
-      requireSuccess(run(applications.get(0), given));
+      requireSuccess(run(applications.get(0), modules.build(), given));
       return;
     }
     List<Path> failed = new ArrayList<>();
     for (Path each : applications) {
       PrintWriter out = StandardStreams.outWriter(); // mvn -q hides Maven's log
       out.printf("%nModule %s%n", modules.names(List.of(each))).flush();
-      if (run(each, given) != 0) {
+      if (run(each, modules.build(), given) != 0) {
         failed.add(each);
       }
     }
@@ -120,14 +121,15 @@ abstract class CommandMojo extends AbstractMojo {
     }
   }
 
-  private int run(Path project, List<String> given) throws MojoFailureException {
+  private int run(Path project, @Nullable Build build, List<String> given)
+      throws MojoFailureException {
     List<String> arguments = new ArrayList<>(List.of(name));
     arguments.addAll(options(project));
     arguments.addAll(given);
     if (value("--project", given).isEmpty()) {
       arguments.addAll(List.of("--project", project.toString()));
     }
-    Invocation invocation = new Invocation(MavenLauncher.ofProcess(), System.getenv());
+    Invocation invocation = new Invocation(MavenLauncher.ofProcess(), System.getenv(), build);
     return new CommandThreads()
         .run(
             () ->

@@ -2,8 +2,6 @@ package dev.latchkey.maven;
 
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.MainClass;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -29,10 +27,6 @@ final class InitMojo extends CommandMojo {
   /** A library can have configuration files too, but must not get keys of its own. */
   @Override
   boolean isPartOf(Path application, Path module) {
-    try {
-      return Build.in(application).modules().contains(module) && !MainClass.isIn(module);
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    }
+    return Build.in(application).modules().contains(module) && !MainClass.isIn(module);
   }
 }

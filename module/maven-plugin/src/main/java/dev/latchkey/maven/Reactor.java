@@ -14,9 +14,10 @@ import org.apache.maven.project.MavenProject;
 /**
  * Finds the applications among the modules that a call of Maven has selected.
  *
- * @param current the module for which Maven calls the goal: the root, unless {@code -pl} omits it
+ * @param build the model around the module for which Maven calls the goal: the root, unless {@code
+ *     -pl} omits it
  */
-record Reactor(List<MavenProject> modules, ProjectLayout layout, Path current) {
+record Reactor(List<MavenProject> modules, ProjectLayout layout, Build build) {
 
   /**
    * Returns the directories of the selected applications. If the whole build has no application,
@@ -25,19 +26,22 @@ record Reactor(List<MavenProject> modules, ProjectLayout layout, Path current) {
    * @throws MojoFailureException if the selection omits all applications of the build
    */
   List<Path> applications() throws MojoFailureException {
-    Build build = Build.in(current);
-    List<Path> selected = modules.stream().map(Reactor::directory).toList();
+    Set<Path> selected = new HashSet<>();
     Set<Path> judged = new HashSet<>();
     Set<Path> all = new TreeSet<>();
-    for (Path module : selected) {
+    for (MavenProject each : modules) {
+      Path module = directory(each);
+      selected.add(module);
       // Maven can know a module that no POM names literally
       if (judged.add(module)) {
         judged.addAll(build.of(module).allModules());
         all.addAll(layout.applications(build.of(module)));
       }
     }
-    if (all.isEmpty()) {
-      return List.of(current);
+    // A parent often keeps the sources that it was generated with, which no jar contains.
+    modules.stream().filter(Reactor::isParent).map(Reactor::directory).forEach(all::remove);
+    if (all.isEmpty() || isConfiguredRoot()) {
+      all.add(build.directory());
     }
     List<Path> applications = all.stream().filter(selected::contains).toList();
     if (applications.isEmpty()) {
@@ -46,23 +50,25 @@ record Reactor(List<MavenProject> modules, ProjectLayout layout, Path current) {
     return applications;
   }
 
-  /**
-   * Returns the directory of the only selected application. Among several applications, a root with
-   * a configuration of its own is chosen, as by the command in that directory.
-   */
+  /** Returns the directory of the only selected application. */
   Path onlyApplication() throws MojoFailureException {
-    List<Path> applications = applications();
-    if (applications.size() == 1) {
-      return applications.get(0);
+    List<Path> applications = isConfiguredRoot() ? List.of(build.directory()) : applications();
+    if (applications.size() > 1) {
+      throw choiceNeeded("This goal runs for one application.", applications);
     }
-    if (layout.hasConfiguration(current) && modules.stream().anyMatch(this::isCurrentRoot)) {
-      return current;
-    }
-    throw choiceNeeded("This goal runs for one application.", applications);
+    return applications.get(0);
   }
 
-  private boolean isCurrentRoot(MavenProject module) {
-    return module.isExecutionRoot() && directory(module).equals(current);
+  /** An application that starts in the root reads the files there, as in {@code config}. */
+  private boolean isConfiguredRoot() {
+    Path root = build.directory();
+    return modules.stream().anyMatch(it -> it.isExecutionRoot() && directory(it).equals(root))
+        && layout.hasConfiguration(root)
+        && !layout.hasConfiguration(root.resolve(Build.RESOURCES));
+  }
+
+  private static boolean isParent(MavenProject module) {
+    return module.getPackaging().equals("pom");
   }
 
   private MojoFailureException choiceNeeded(String reason, List<Path> applications) {

@@ -61,6 +61,8 @@ class SeveralModulesIntegrationTests {
   @Test
   void policyRunsOnceForTheOnlyApplication() throws Exception {
     write("web/config/application.properties", "db.password=${vault@secret/web-db#password}");
+    write("src/main/resources/application.properties", "spring.application.name=generated");
+    write("src/main/java/Main.java", "@SpringBootApplication class Main {}");
 
     assertThat(maven.run(root, "latchkey:policy").ofSuccess())
         .containsOnlyOnce("path \"secret/data/web-db\"");
@@ -89,13 +91,13 @@ class SeveralModulesIntegrationTests {
   }
 
   @Test
-  void rootWithAConfigurationOfItsOwnNeedsNoChoice() throws Exception {
-    application("api", "");
-    root("", "core", "web", "api");
+  void rootWithAConfigurationOfItsOwnCountsAsAnApplication() throws Exception {
     write("config/application.properties", "db.password=${vault@secret/shared-db#password}");
 
     assertThat(maven.run(root, "latchkey:policy").ofSuccess())
         .containsOnlyOnce("secret/data/shared-db");
+    assertThat(maven.run(root, "latchkey:check").ofFailure())
+        .containsSubsequence("Module .", "Module web", "No problems", "check failed for . ");
   }
 
   @Test

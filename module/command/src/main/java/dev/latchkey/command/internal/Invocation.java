@@ -1,9 +1,11 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,8 +16,13 @@ import picocli.CommandLine.ScopeType;
  * The circumstances in which the command runs.
  *
  * @param variables the environment variables
+ * @param build the model of the build that several runs share, if they change no build file
  */
-public record Invocation(Launcher launcher, Map<String, String> variables) {
+public record Invocation(Launcher launcher, Map<String, String> variables, @Nullable Build build) {
+
+  public Invocation(Launcher launcher, Map<String, String> variables) {
+    this(launcher, variables, null);
+  }
 
   /** Runs a command and returns its exit code. */
   public int run(Class<?> command, PrintWriter out, PrintWriter err, String... arguments) {

@@ -97,7 +97,8 @@ public final class Project {
   /** Returns the one model of the build, which all parts of the command ask. */
   public Build build() {
     if (build == null) {
-      build = Build.in(directory());
+      Build shared = command == null ? null : Invocation.of(command).build();
+      build = shared == null ? Build.in(directory()) : shared.of(directory());
     }
     return build;
   }

@@ -4,7 +4,6 @@ import static dev.latchkey.command.internal.file.Directories.children;
 
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.Directories;
-import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.File;
 import java.io.IOException;
@@ -41,18 +40,16 @@ public record ProjectLayout(List<String> names) {
             .toList();
     Set<Path> used = build.usedBy(modules);
     return modules.stream()
+        .map(build::of)
         .filter(
             each ->
-                used.contains(each)
-                    ? !build.of(each).isPlainJar() && MainClass.isIn(each)
-                    : (hasConfiguration(each) && mayStart(build.of(each))) || MainClass.isIn(each))
+                used.contains(each.directory())
+                    ? !each.isPlainJar() && each.hasMainClass()
+                    : (hasConfiguration(each.directory()) && each.mayStart())
+                        || each.hasMainClass())
+        .map(Build::directory)
         .sorted()
         .toList();
-  }
-
-  /** A library can also be only for tests, or for other builds. */
-  private static boolean mayStart(Build module) {
-    return !module.isPlainJar() || !MainClass.isRuledOutIn(module.directory());
   }
 
   /** Whether Spring Boot would find a configuration file for the application in a directory. */

@@ -71,8 +71,20 @@ public final class Build {
     return graph.around(directory);
   }
 
+  /** Returns whether the project's sources have a class with {@code @SpringBootApplication}. */
+  public boolean hasMainClass() {
+    return files.hasMainClass.get(directory);
+  }
+
+  /**
+   * Returns whether the project could be an application. A library can be only for other builds.
+   */
+  public boolean mayStart() {
+    return !isPlainJar() || !files.cannotStart.get(directory);
+  }
+
   /** The directory that contains the whole build. */
-  public Path root() throws IOException {
+  public Path root() {
     List<Path> all = Stream.concat(allModules().stream(), modules().stream()).toList();
     return Stream.iterate(directory, Objects::nonNull, Path::getParent)
         .filter(root -> all.stream().allMatch(each -> each.startsWith(root)))
@@ -128,7 +140,7 @@ public final class Build {
   }
 
   /** The runtime modules, the parents, and the modules that the project needs only to compile. */
-  public List<Path> modules() throws IOException {
+  public List<Path> modules() {
     return graph.of(directory);
   }
 

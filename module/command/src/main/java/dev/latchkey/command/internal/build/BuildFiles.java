@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.build;
 
+import dev.latchkey.command.internal.file.MainClass;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,13 +20,19 @@ final class BuildFiles {
   private final Memo<Path, Optional<GradleModules>> settings =
       new Memo<>(it -> GradleModules.in(it, this));
 
+  final Memo<Path, Boolean> hasMainClass = new Memo<>(MainClass::isIn);
+  final Memo<Path, Boolean> cannotStart = new Memo<>(MainClass::isRuledOutIn);
+
   private final Memo<Element, Map<String, List<Element>>> managed =
       new Memo<>(
           pom ->
               PomXml.at(pom, "dependencyManagement/dependencies/dependency")
                   .collect(
                       Collectors.groupingBy(
-                          it -> PomXml.text(it, "artifactId").filter(name -> !name.contains("${")).orElse(""))));
+                          it ->
+                              PomXml.text(it, "artifactId")
+                                  .filter(name -> !name.contains("${"))
+                                  .orElse(""))));
 
   /** Returns the root element; empty if the file is missing or cannot be read. */
   Optional<Element> pom(Path file) {
@@ -47,7 +54,8 @@ final class BuildFiles {
 
   /** Returns the managed dependencies of a POM with a name, and those whose name has a property. */
   Stream<Element> managed(Element pom, String artifact) {
-    return Stream.of(artifact, "").flatMap(it -> managed.get(pom).getOrDefault(it, List.of()).stream());
+    return Stream.of(artifact, "")
+        .flatMap(it -> managed.get(pom).getOrDefault(it, List.of()).stream());
   }
 
   GradleBuild gradle(Path module) {
