@@ -86,7 +86,8 @@ class MigrateModulesTests {
 
     assertThat(shop.ok("migrate --profiles prod"))
         .contains(
-            "put secret/shop/shared/storage/dev db.password --profiles dev",
+            "put secret/shared/%s/storage/dev db.password --profiles dev"
+                .formatted(home.getFileName()),
             "read before",
             "in a comment")
         .containsOnlyOnce("secret put");
@@ -187,7 +188,9 @@ class MigrateModulesTests {
             "files of @PropertySource")
         .doesNotContain("src/test");
     assertThat(library.resource("mail.properties"))
-        .hasContent("db.password: ${vault@secret/shop/shared/storage/mail#db.password}");
+        .hasContent(
+            "db.password: ${vault@secret/shared/%s/storage/mail#db.password}"
+                .formatted(home.getFileName()));
   }
 
   @Test

@@ -21,12 +21,14 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
           new IntendedDifference(
               "The command reads no file of a module that another Maven profile replaces",
               it -> SeededModules.of(it) == SeededModules.DEFAULT_AND_OTHER_PROFILE,
-              List.of("- (policy|migrate) prod prints: path \"secret/(meta)?data/db\" .*", "- init \\w+ prints: latchkey init --profiles db")),
+              List.of(
+                  "- (policy|migrate) prod prints: path \"secret/(meta)?data/db\" .*",
+                  "- init \\w+ prints: latchkey init --profiles db")),
           new IntendedDifference(
               "A library's secret is stored by hand, and its file is not copied",
               it -> SeededModules.of(it) == SeededModules.PLAINTEXT,
               List.of(
-                  "\\+ migrate prod prints: latchkey secret put secret/shop/shared/db/db app.library.password --profiles (prod|db)")));
+                  "\\+ migrate prod prints: latchkey secret put secret/shared/[^/]+/db/db app.library.password --profiles (prod|db)")));
 
   boolean explains(SeededProject project, String difference) {
     return projects.test(project) && lines.stream().anyMatch(difference::matches);

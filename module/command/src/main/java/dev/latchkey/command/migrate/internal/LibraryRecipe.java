@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says how to move a secret of a library by hand. Each application with that library may read the
- * whole path of the secret, so the path has none of this application's own secrets.
+ * whole path of the secret, so the path is the same for all applications of the build, and has none
+ * of their own secrets.
  *
  * @param storePath the path of the application in the store
  */
@@ -39,7 +40,13 @@ record LibraryRecipe(Project project, String storePath, EarlyProperties early) {
       return ExpandedFiles.describe("the file")
           + "; use the filter ReplaceTokens instead, and run the command again";
     }
-    String path = storePath + "/shared/" + StoreName.of(String.valueOf(module.getFileName()));
+    String path =
+        String.join(
+            "/",
+            storePath.replaceFirst("/[^/]*$", ""),
+            "shared",
+            StoreName.of(String.valueOf(project.build().root().getFileName())),
+            StoreName.of(String.valueOf(module.getFileName())));
     Advice advice = project.advice();
     if (configuration == null) {
       path += "/" + StoreName.of(file.replaceAll("^src/main/resources/|\\.\\w+$", ""));
