@@ -68,6 +68,7 @@ class FirstExamplesIntegrationTests {
     return Stream.of(
             Stream.of("../README.md", "reference/testing.md").map(Page::of),
             Stream.of("secrets", "keys", "fields", "stores", "operate").flatMap(Page::in),
+            sections("../README.md", "Encrypt a column"),
             sections("secrets/sources.md", "Secrets Manager", "Parameter Store"),
             sections("secrets/rotation.md", "Properties that follow their secrets"),
             sections("secrets/databases.md", "R2DBC", "MongoDB"),
