@@ -3,6 +3,7 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
@@ -15,14 +16,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Replaces commands of the jar by one for all keysets, or else by one for all compromised keys of a
- * keyset. It does so only if that command reaches no key that the single commands spare.
+ * keyset. It does so only if that command reaches all keys of the single commands, and no key that
+ * they spare.
  */
-record CommonCommands(Map<String, Keyset> keysets, JarCommands jar) {
+record CommonCommands(
+    Map<String, Keyset> keysets, Function<String, KeysetNotes> notes, JarCommands jar) {
 
   /**
    * A request that a common command performs.
@@ -52,13 +56,14 @@ record CommonCommands(Map<String, Keyset> keysets, JarCommands jar) {
             all.addAll(own);
             replace(own, asked, jar.forAll(action, name), common);
           });
-      if (all.stream()
+      List<String> names =
+          all.stream()
               .map(Reached::request)
               .filter(asked::contains)
-              .map(Request::keyset)
+              .flatMap(it -> Stream.ofNullable(it.keyset()))
               .distinct()
-              .count()
-          > 1) {
+              .toList();
+      if (names.size() > 1 && names.stream().noneMatch(it -> isLeft(action, it))) {
         replace(all, asked, jar.forAll(action, ""), common);
       }
     }
@@ -75,6 +80,12 @@ record CommonCommands(Map<String, Keyset> keysets, JarCommands jar) {
         entry.sharesNext());
   }
 
+  /** Returns whether the command for all keysets leaves a keyset to a command of its own. */
+  private boolean isLeft(KeyAction action, String name) {
+    return action == KeyAction.SCHEDULE_DESTROY
+        && notes.apply(name).mayHaveUncountedData().getAsBoolean();
+  }
+
   private static void replace(
       List<Reached> reached, Set<Request> asked, String command, Map<Request, String> common) {
     if (reached.size() > 1
@@ -84,25 +95,29 @@ record CommonCommands(Map<String, Keyset> keysets, JarCommands jar) {
   }
 
   /** Follows the selection of the actions {@code ReencryptAll} and {@code EndCompromisedKeys}. */
-  private static Stream<Reached> reached(
+  private Stream<Reached> reached(
       KeyAction action, String name, Keyset keyset, boolean followsLeak) {
     if (keyset.policy() == null) {
       return Stream.empty();
     }
     List<RotationDescriptor.Key> keys =
         keyset.keys().stream().filter(RotationDescriptor.Key::compromised).toList();
-    // such a key has stopped verifying already, and has no data to move
-    boolean onlySigns = RotationPolicy.rejectsCompromised(KeysetTemplate.of(keyset.template()));
     if (action == KeyAction.REENCRYPT) {
-      boolean hasLeaked = keys.stream().anyMatch(it -> it.state() != KeyState.DESTROYED);
-      return Stream.of(
-          new Reached(Request.reencrypt().to(name), !onlySigns && !(followsLeak && hasLeaked)));
+      boolean onlySigns = RotationPolicy.rejectsCompromised(KeysetTemplate.of(keyset.template()));
+      boolean hasLeaked =
+          keys.stream()
+              .anyMatch(it -> it.state() == KeyState.ACTIVE || it.state() == KeyState.COMPROMISED);
+      boolean isHarmless =
+          (onlySigns || (followsLeak && hasLeaked))
+              && !notes.apply(name).run().isPaused()
+              && !Suggestion.isOnTheWayBack(keyset);
+      return Stream.of(new Reached(Request.reencrypt().to(name), !isHarmless));
     }
     if (action == KeyAction.SCHEDULE_DESTROY) {
       boolean isReplaced = keys.stream().noneMatch(it -> it.state() == KeyState.ACTIVE);
       return keys.stream()
           .filter(it -> isReplaced && it.state() == KeyState.COMPROMISED)
-          .map(it -> new Reached(Request.scheduleDestroy(it.id()).to(name), !onlySigns));
+          .map(it -> new Reached(Request.scheduleDestroy(it.id()).to(name), true));
     }
     return keys.stream()
         .filter(it -> it.state() == KeyState.DESTROY_SCHEDULED || isBeingDestroyed(it))

@@ -74,7 +74,7 @@ record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
         Groups.of(single, ProblemDigest::shape).stream().map(ProblemDigest::merged).toList();
     List<DigestEntry> shown = new ArrayList<>();
     for (List<DigestEntry> group :
-        Groups.of(withCommonCommands(merged), ProblemDigest::resolution)) {
+        Groups.of(withCommonCommands(merged, notes), ProblemDigest::resolution)) {
       sharing(group, OperatorBlock.takes(group.get(0)) ? block : List.of())
           .forEach(it -> shown.add(unlessShown(it, shown)));
     }
@@ -156,11 +156,12 @@ record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
         /* sharesNext= */ false);
   }
 
-  private List<DigestEntry> withCommonCommands(List<DigestEntry> entries) {
+  private List<DigestEntry> withCommonCommands(
+      List<DigestEntry> entries, Function<String, KeysetNotes> notes) {
     if (!(text.commands() instanceof JarCommands jar)) {
       return entries;
     }
-    CommonCommands common = new CommonCommands(keysets, jar);
+    CommonCommands common = new CommonCommands(keysets, notes, jar);
     return entries.stream()
         .map(
             entry ->

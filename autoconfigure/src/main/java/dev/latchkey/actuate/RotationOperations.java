@@ -13,6 +13,7 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.RunText;
+import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
@@ -40,6 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Shows the status and performs actions, for the {@code rotation} endpoint and for the
@@ -57,6 +59,7 @@ public final class RotationOperations {
   private final RotatingCertificates certificates;
   private final Supplier<List<LookupStatus>> lookups;
   private final ActionAudit audit;
+  private final @Nullable UncountedData uncounted;
 
   public RotationOperations(
       ProblemList problems,
@@ -73,6 +76,10 @@ public final class RotationOperations {
     this.certificates = certificates;
     this.lookups = lookups;
     this.audit = new ActionAudit(events);
+    this.uncounted =
+        events instanceof ConfigurableApplicationContext context
+            ? new UncountedData(context.getBeanFactory())
+            : null;
   }
 
   /** Returns the status of all keysets, secrets and certificates. */
@@ -115,7 +122,10 @@ public final class RotationOperations {
 
   /** Returns the details that the page shows for a keyset in addition to its status. */
   public KeysetNotes notes(String keyset) {
-    return rotation.find(keyset).map(it -> KeysetNotes.of(it, columns)).orElse(KeysetNotes.NONE);
+    return rotation
+        .find(keyset)
+        .map(it -> KeysetNotes.of(it, columns, uncounted))
+        .orElse(KeysetNotes.NONE);
   }
 
   /**

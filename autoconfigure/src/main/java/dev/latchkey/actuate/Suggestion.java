@@ -74,7 +74,7 @@ record Suggestion(Request request, Text title, String effect, Level level) {
     return problems.stream()
         .noneMatch(
             it ->
-                (keyset.equals(it.name()) && waitsFor(it))
+                (it.subjects().contains(Subject.keyset(keyset)) && waitsFor(it))
                     || DigestEntry.of(it).remedy().allRequests().contains(request.to(keyset)));
   }
 
@@ -213,7 +213,7 @@ record Suggestion(Request request, Text title, String effect, Level level) {
   }
 
   /** A re-encryption would cancel the decryption, or has no column left to work on. */
-  private static boolean isOnTheWayBack(Keyset keyset) {
+  static boolean isOnTheWayBack(Keyset keyset) {
     Reencryption run = keyset.reencryption();
     return run != null
         && run.action().equals(KeyAction.DECRYPT.text())

@@ -22,9 +22,11 @@ import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ class ProblemDigestTests {
   private static final ProblemKind KIND = ProblemKind.warning("rows");
 
   private final Map<String, Keyset> keysets = new TreeMap<>();
+  private final Map<String, RunState> runs = new TreeMap<>();
 
   @Test
   void advisesOneCommandWhenAllScheduledCompromisedKeysAreDue() {
@@ -119,6 +122,24 @@ class ProblemDigestTests {
     add("d");
     assertThat(commands(data("a"), data("b")))
         .containsExactly("reencrypt keyset=a", "reencrypt keyset=b");
+  }
+
+  @Test
+  void reencryptsNoKeysetWhoseKeysAreScheduledOrWhoseRunIsPaused() {
+    add("a", compromised(1));
+    add("b", compromised(2));
+    add("c", key(3, KeyState.DESTROY_SCHEDULED, true, NOW.plusSeconds(1), null));
+    assertThat(commands(data("a"), data("b")))
+        .containsExactly("reencrypt keyset=a", "reencrypt keyset=b");
+
+    add("c", compromised(3));
+    runs.put(
+        "c",
+        new RunState(RunState.Phase.PAUSED, RunState.Claim.NONE, false, List.of(), null, null));
+    assertThat(commands(data("a"), data("b")))
+        .containsExactly("reencrypt keyset=a", "reencrypt keyset=b");
+    assertThat(commands(data("a"), data("b"), data("c")))
+        .containsExactly("reencrypt all-keysets=true");
   }
 
   @Test
@@ -267,7 +288,17 @@ class ProblemDigestTests {
 
   private List<DigestEntry> entries(Commands commands, Problem... problems) {
     return new ProblemDigest(keysets, new PageText(NOW, commands))
-        .entries(List.of(problems), keysets.keySet(), name -> KeysetNotes.NONE);
+        .entries(
+            List.of(problems),
+            keysets.keySet(),
+            name ->
+                new KeysetNotes(
+                    List.of(),
+                    null,
+                    null,
+                    Set.of(),
+                    runs.getOrDefault(name, RunState.NONE),
+                    () -> false));
   }
 
   private List<String> lines(Problem... problems) {

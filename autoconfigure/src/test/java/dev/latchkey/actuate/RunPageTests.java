@@ -75,6 +75,14 @@ class RunPageTests {
     assertThat(page.contains("To count the rows")).isEqualTo(expected.contains("not counted"));
   }
 
+  @Test
+  void showsNoRemainingRowsWhileTheRunWaitsToReadAllRowsAgain() {
+    assertThat(
+            page(keyset(run("host/1", null, 1000), 0, 1000), 1, Phase.BETWEEN_PASSES, Claim.NONE))
+        .contains("<b>1,000 rows read</b>", "for all instances to use the new key")
+        .doesNotContain(" remaining", "<b>25%", "1m left", "<animate");
+  }
+
   private static Reencryption run(String instance, String problem, long changed) {
     return new Reencryption(
         "ann",
@@ -143,7 +151,7 @@ class RunPageTests {
     return RotationPage.of(
         new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()),
         List.of(),
-        name -> new KeysetNotes(List.of(), null, null, Set.of(), run),
+        name -> new KeysetNotes(List.of(), null, null, Set.of(), run, () -> false),
         RotationPageTests.TEXT);
   }
 }

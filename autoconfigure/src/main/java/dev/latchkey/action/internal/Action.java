@@ -13,6 +13,7 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.backup.internal.BackupSummary;
 import dev.latchkey.backup.internal.BackupWriter;
 import dev.latchkey.backup.internal.Drill;

@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.actuate.internal.text.Outcome;
+import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;

@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.KeyState;

@@ -27,10 +27,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -63,6 +65,20 @@ class AllKeysetsActionTests {
     @Override
     public boolean covers(KeysetId keyset) {
       return keyset.name().equals("orders");
+    }
+  }
+
+  /** Counts the data of all keysets, and finds none. */
+  static class CountedKeysets implements KeyReferences {
+
+    @Override
+    public long count(KeysetId keyset, long keyId) {
+      return 0;
+    }
+
+    @Override
+    public boolean covers(KeysetId keyset) {
+      return true;
     }
   }
 
@@ -288,15 +304,17 @@ class AllKeysetsActionTests {
 
     assertThat(act(4, "action=status").out())
         .containsOnlyOnce("Risk: ")
-        .containsOnlyOnce("Run: ")
         .containsPattern("orders +3 keys +compromised")
-        .contains("schedule-destroy --latchkey.all-keysets=true --latchkey.key=compromised");
+        .containsOnlyOnce("schedule-destroy --latchkey.keyset=files --latchkey.key=compromised")
+        .containsOnlyOnce("schedule-destroy --latchkey.keyset=orders --latchkey.key=compromised")
+        .doesNotContain("all-keysets");
     assertThat(act(4, "action=status", "keyset=orders").out())
         .contains("schedule-destroy --latchkey.keyset=orders --latchkey.key=compromised")
         .doesNotContain("3 keys");
     for (String each : List.of("files", "orders", "tokens")) {
       assertThat(act(0, "action=schedule-destroy", "keyset=" + each, COMPROMISED).out())
-          .containsOnlyOnce("Risk: ");
+          .containsOnlyOnce("Risk: ")
+          .doesNotContain("recently");
     }
     assertThat(act(3, "action=destroy", ALL, COMPROMISED).out()).containsOnlyOnce("Run: ");
     assertThat(act(3, "action=destroy", ALL, COMPROMISED, "format=json").json().path("left"))
@@ -312,6 +330,49 @@ class AllKeysetsActionTests {
         .allMatch(it -> "refused".equals(it.get("outcome")));
     assertThat(act(0, "action=cancel-destroy", ALL, COMPROMISED).out())
         .contains("no longer scheduled for destruction: 2 each in files, tokens; 3 in orders.");
+  }
+
+  /** The JSON has the single commands, one for each key, and is the oracle for the text. */
+  @ParameterizedTest
+  @CsvSource({
+    "AES256_GCM, true, false, 1",
+    "AES256_GCM, false, false, 2",
+    "AES256_GCM, true, true, 2",
+    "HMAC_SHA256_256BITTAG, true, false, 2"
+  })
+  void schedulesWithTheCommandsOfTheStatusWhatItsSingleCommandsName(
+      String tokens, boolean isCounted, boolean isInjected, int count) {
+    shop.properties.add("latchkey.keysets.tokens.template=" + tokens);
+    if (tokens.startsWith("HMAC")) {
+      shop.properties.add("latchkey.keysets.files.template=AES256_GCM");
+    }
+    if (isCounted) {
+      shop.sources.add(CountedKeysets.class);
+    }
+    if (isInjected) {
+      shop.sources.add(ByProvider.class);
+    }
+    shop.deploy();
+    act(0, "action=compromise", ALL);
+    List<String> single =
+        Pattern.compile("schedule-destroy --latchkey.keyset=(\\w+) --latchkey.key=\\d+")
+            .matcher(act(4, "action=status", "format=json").json().path("attention").toString())
+            .results()
+            .map(it -> it.group(1))
+            .sorted()
+            .toList();
+    List<String> commands =
+        act(4, "action=status")
+            .out()
+            .lines()
+            .takeWhile(it -> !it.startsWith("OPTIONAL"))
+            .filter(it -> it.contains("Run: "))
+            .toList();
+
+    commands.forEach(this::follow);
+
+    assertThat(commands).hasSize(count);
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).hasSize(4).isEqualTo(single);
   }
 
   @Test

@@ -77,9 +77,14 @@ public record Problem(
     return subject == null ? null : subject.name();
   }
 
+  /** Returns the subject, and all keysets that share this problem with it. */
+  public List<Subject> subjects() {
+    return Subject.withShared(subject == null ? List.of() : List.of(subject), finding);
+  }
+
   /** The subject and the finding. */
   public Text message() {
-    return subject == null || finding.toString().startsWith(subject.text())
+    return subject == null || subject.begins(finding)
         ? finding
         : Text.of("%s: %s", subject.text(), finding);
   }

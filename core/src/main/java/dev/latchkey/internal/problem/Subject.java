@@ -41,6 +41,11 @@ public record Subject(String type, String name) {
     return type + " " + name;
   }
 
+  /** Returns whether a finding, such as the message of an exception, names this subject first. */
+  public boolean begins(Text finding) {
+    return finding.toString().startsWith(text());
+  }
+
   /** Begins a text with this subject, which a text for several subjects leaves out. */
   public Text before(Text text) {
     return Text.detail(text() + ": ", "").plus(text);

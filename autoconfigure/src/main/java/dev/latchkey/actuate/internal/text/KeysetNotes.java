@@ -11,6 +11,7 @@ import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,22 +21,25 @@ import org.jspecify.annotations.Nullable;
  * @param steps where the rotation of an index with a next column is; or null
  * @param imported the IDs of the keys that are known to be imported
  * @param run what the last run is doing
+ * @param mayHaveUncountedData whether {@link UncountedData} finds any, which inspects all beans
  */
 public record KeysetNotes(
     List<ColumnStatus> columns,
     @Nullable String obstacle,
     @Nullable String steps,
     Set<Long> imported,
-    RunState run) {
+    RunState run,
+    BooleanSupplier mayHaveUncountedData) {
 
   public static final KeysetNotes NONE = ofColumns(List.of());
 
   public static KeysetNotes ofColumns(List<ColumnStatus> columns) {
     return new KeysetNotes(
-        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), RunState.NONE);
+        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), RunState.NONE, () -> true);
   }
 
-  public static KeysetNotes of(Rotator keyset, ColumnStatusSource source) {
+  public static KeysetNotes of(
+      Rotator keyset, ColumnStatusSource source, @Nullable UncountedData uncounted) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
       return ofColumns(columns);
@@ -47,7 +51,8 @@ public record KeysetNotes(
         owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
-        owner.data().runs().state());
+        owner.data().runs().state(),
+        () -> uncounted == null || uncounted.of(owner).isPresent());
   }
 
   private static String steps(KeysetData data) {

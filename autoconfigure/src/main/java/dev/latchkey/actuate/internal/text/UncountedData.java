@@ -1,4 +1,4 @@
-package dev.latchkey.action.internal;
+package dev.latchkey.actuate.internal.text;
 
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.annotation.internal.KeysetUsers;
@@ -10,15 +10,15 @@ import java.util.Set;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /** Decides whether a keyset may have data that no run moves, and that no count protects. */
-record UncountedData(ConfigurableListableBeanFactory beans) {
+public record UncountedData(ConfigurableListableBeanFactory beans) {
 
   /** Whether a compromised key verifies nothing, so that its destruction loses nothing. */
-  static boolean onlySigns(KeysetOwner keyset) {
+  public static boolean onlySigns(KeysetOwner keyset) {
     return RotationPolicy.rejectsCompromised(keyset.definition().template());
   }
 
   /** Why an operator has to move data of the keyset; empty if nothing suggests such data. */
-  Optional<String> of(KeysetOwner keyset) {
+  public Optional<String> of(KeysetOwner keyset) {
     if (onlySigns(keyset)) {
       return Optional.empty();
     }
