@@ -19,6 +19,17 @@ import org.springframework.util.StringUtils;
 /** Lays out the items of a {@link Batch}, and says once what they share. The JSON has each item. */
 final class BatchText {
 
+  private record Risk(String keyset, Text text) {
+
+    String general() {
+      return text.general().toString();
+    }
+
+    String timed() {
+      return text.replace(Text.Recent.class, Text::valueOf).general().toString();
+    }
+  }
+
   private BatchText() {}
 
   static String results(List<Result> results) {
@@ -45,13 +56,23 @@ final class BatchText {
         : first.size() + (keysets.size() == 1 ? " in " : " each in ") + names;
   }
 
-  /** Each risk once, after the names of the keysets that it concerns. */
+  /**
+   * Each risk once, after the names of the keysets that it concerns. A risk keeps its time, unless
+   * several keysets have different times.
+   */
   static String risks(List<Result> results) {
+    List<Risk> risks =
+        results.stream()
+            .flatMap(each -> each.risks().stream().map(it -> new Risk(each.keyset(), it)))
+            .toList();
     Map<String, Set<String>> keysets = new LinkedHashMap<>();
-    for (Result each : results) {
-      each.risks().stream()
-          .map(it -> StringUtils.capitalize(it.general().toString()))
-          .forEach(it -> keysets.computeIfAbsent(it, none -> new TreeSet<>()).add(each.keyset()));
+    for (List<Risk> same : Groups.of(risks, Risk::general)) {
+      boolean hasTime =
+          Groups.of(same, Risk::keyset).size() == 1 || Groups.of(same, Risk::timed).size() == 1;
+      for (Risk each : same) {
+        String text = StringUtils.capitalize(hasTime ? each.timed() : each.general());
+        keysets.computeIfAbsent(text, none -> new TreeSet<>()).add(each.keyset());
+      }
     }
     List<String> lines = new ArrayList<>();
     for (var same : Groups.of(keysets.entrySet(), Map.Entry::getValue)) {

@@ -5,6 +5,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TimeText;
 import java.text.NumberFormat;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * to be constants. Text from users and servers stays as it is.
  *
  * @param parts strings, and values of the types {@link Code}, {@link Detail}, {@link Force}, {@link
- *     Rate}, {@link Instant} and {@link Request}
+ *     Rate}, {@link Recent}, {@link Instant} and {@link Request}
  */
 public record Text(List<Object> parts) {
 
@@ -53,6 +54,14 @@ public record Text(List<Object> parts) {
     @Override
     public String toString() {
       return text;
+    }
+  }
+
+  /** A time that is a detail, but that a reader needs if the text has room for it. */
+  public record Recent(Instant time) {
+    @Override
+    public String toString() {
+      return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
   }
 
@@ -184,7 +193,8 @@ public record Text(List<Object> parts) {
 
   /** Returns this text for several keysets or keys, without its details. */
   public Text general() {
-    return replace(Detail.class, it -> valueOf(it.general()));
+    return replace(Detail.class, it -> valueOf(it.general()))
+        .replace(Recent.class, it -> valueOf("recently"));
   }
 
   /** Returns one text for several that differ at most in their details. */

@@ -14,7 +14,6 @@ import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -238,8 +237,7 @@ record KeyRequests(
             replaced ->
                 Text.of(
                     "%s was active until %s. An instance that has not refreshed since then still encrypts or signs with that key. Such data is not usable until you undo this action",
-                    Text.key(key),
-                    Text.detail(replaced.truncatedTo(ChronoUnit.SECONDS).toString(), "recently")));
+                    Text.key(key), new Text(List.of(new Text.Recent(replaced)))));
   }
 
   private Stream<Text> otherUses(long key) {
