@@ -57,10 +57,12 @@ final class KeyDestroyer {
   private final RemoteKeys remoteKeys;
   private final RotationEvents events;
   private final Clock clock;
-  private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
-  private final Map<Long, Text> reasons = new ConcurrentHashMap<>();
+  private final Map<Long, Waiting> open = new ConcurrentHashMap<>();
   private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
   private List<Long> unfencedAtLastCheck = List.of();
+
+  /** An open destruction, and its reason with the details that the status cannot hold. */
+  private record Waiting(OpenDestruction status, Text reason) {}
 
   KeyDestroyer(
       FollowedKeyset keyset,
@@ -96,16 +98,16 @@ final class KeyDestroyer {
   /** What the destruction of each key waits for, as far as this instance has tried. */
   Map<Long, OpenDestruction> open() {
     Map<Long, OpenDestruction> all = new HashMap<>(remoteKeys.reopenedDestructions());
-    all.putAll(open);
+    open.forEach((key, waiting) -> all.put(key, waiting.status()));
     return Map.copyOf(all);
   }
 
   /** Returns the reason of an open destruction with its details, which the status cannot hold. */
-  Text reason(String reason) {
-    return reasons.values().stream()
-        .filter(it -> it.toString().equals(reason))
-        .findAny()
-        .orElse(Text.valueOf(reason));
+  Text reason(long key, OpenDestruction status) {
+    Waiting waiting = open.get(key);
+    return waiting != null && waiting.status().equals(status)
+        ? waiting.reason()
+        : Text.valueOf(status.reason());
   }
 
   /**
@@ -140,8 +142,10 @@ final class KeyDestroyer {
     begun().forEach(key -> open.putIfAbsent(key, notAttempted(key)));
   }
 
-  private static OpenDestruction notAttempted(long key) {
-    return new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of());
+  private static Waiting notAttempted(long key) {
+    return new Waiting(
+        new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()),
+        Text.valueOf(NOT_ATTEMPTED));
   }
 
   private static Remedy toContinue(long key) {
@@ -324,13 +328,13 @@ final class KeyDestroyer {
   }
 
   private void waitFor(long key, LatchkeyException ex) {
-    reasons.put(key, Text.messageOf(ex));
     OpenDestruction waiting =
         new OpenDestruction(
             String.valueOf(ex.getMessage()),
             ex.action(),
             ex instanceof OperatorNeededException operator ? operator.commands() : List.of());
-    if (!waiting.equals(open.put(key, waiting))) {
+    Waiting before = open.put(key, new Waiting(waiting, Text.messageOf(ex)));
+    if (before == null || !waiting.equals(before.status())) {
       events.destructionWaits(key, waiting);
     }
   }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ public final class KeysetProblems {
    * @param ofData the problems that {@link KeysetStatus#dataProblems()} has as text
    */
   public static List<Problem> of(KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData) {
-    return of(keyset, ofKeys, ofData, Replacement.UNHINDERED, Text::valueOf);
+    return of(
+        keyset, ofKeys, ofData, Replacement.UNHINDERED, (key, open) -> Text.valueOf(open.reason()));
   }
 
   /**
@@ -60,7 +61,7 @@ public final class KeysetProblems {
       List<Problem> ofKeys,
       List<Problem> ofData,
       Replacement replacement,
-      Function<String, Text> reasons) {
+      BiFunction<Long, OpenDestruction, Text> reasons) {
     List<Problem> problems = new ArrayList<>();
     ofKeys.forEach(it -> problems.add(withPathsAsDetails(it, keyset.id())));
     Stream.of(
@@ -75,7 +76,8 @@ public final class KeysetProblems {
     new TreeMap<>(keyset.openDestructions())
         .forEach((key, open) -> waiting.computeIfAbsent(open, it -> new ArrayList<>()).add(key));
     waiting.forEach(
-        (open, keys) -> problems.add(waiting(keys, open, reasons.apply(open.reason()), keyset)));
+        (open, keys) ->
+            problems.add(waiting(keys, open, reasons.apply(keys.get(0), open), keyset)));
     Subject subject = Subject.keyset(keyset.id().name());
     return problems.stream().map(each -> each.about(subject)).toList();
   }
@@ -125,8 +127,7 @@ public final class KeysetProblems {
     return names.size() < 2
         ? first
         : first
-            .withFinding(
-                first.finding().plus(new Text(List.of(new Subject.Shared(names)))))
+            .withFinding(first.finding().plus(new Text(List.of(new Subject.Shared(names)))))
             .with(
                 first
                     .remedy()
