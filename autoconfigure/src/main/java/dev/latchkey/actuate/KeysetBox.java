@@ -6,7 +6,6 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.RunText;
-import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The inside of a {@link KeysetRow}: its data, the time line of each key, and its last run. */
@@ -223,7 +221,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     }
     Rows rows = RunText.rows(run);
     RunProgress progress = new RunProgress(run, notes.run());
-    Long remaining = run.complete() ? null : rows.remaining();
+    Long remaining = RunText.remaining(run, notes.run());
     Duration left = progress.left();
     return Markup.of(
         "<p>%s: %s%s read, %s changed, %s failed%s%s%s%s</p>%s%s",

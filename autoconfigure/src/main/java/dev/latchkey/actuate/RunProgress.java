@@ -20,7 +20,7 @@ record RunProgress(Reencryption run, RunState state) {
   /** Draws an unfinished run as the cell of its keyset. */
   Markup cell() {
     Rows rows = RunText.rows(run);
-    Long remaining = rows.remaining();
+    Long remaining = RunText.remaining(run, state);
     Duration left = left();
     double share =
         remaining == null ? 0 : (double) rows.read() / Math.max(1, rows.read() + remaining);
@@ -57,7 +57,7 @@ record RunProgress(Reencryption run, RunState state) {
   /** Returns the estimated time until the run has read all rows, or null if there is none. */
   @Nullable Duration left() {
     Rows rows = RunText.rows(run);
-    Long remaining = run.complete() ? null : rows.remaining();
+    Long remaining = RunText.remaining(run, state);
     return isHalted() || remaining == null || remaining == 0 || rows.perSecond() == 0
         ? null
         : Duration.ofSeconds(Math.max(1, remaining / rows.perSecond()));

@@ -74,6 +74,11 @@ public final class RunText {
         new Rows(run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
   }
 
+  /** Returns the rows that are left, or null. After a wait between passes, all are read again. */
+  public static @Nullable Long remaining(Reencryption run, RunState state) {
+    return run.complete() || state.awaitsNextPass() ? null : rows(run).remaining();
+  }
+
   /** The progress of a run, in one line. */
   public static String line(Reencryption run, RunState state) {
     Rows rows = rows(run);
@@ -83,7 +88,7 @@ public final class RunText {
     if (run.complete() || run.outdated()) {
       return figures + limit(state);
     }
-    Long remaining = state.awaitsNextPass() ? null : rows.remaining(); // all rows are read again
+    Long remaining = remaining(run, state);
     return figures
         + (remaining == null ? "" : ", %s remaining".formatted(remaining))
         + (remaining == null || rows.perSecond() == 0 || !state.hasWorker()
