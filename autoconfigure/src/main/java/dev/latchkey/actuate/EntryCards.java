@@ -3,13 +3,16 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Draws the entries of the {@link ProblemDigest} on the page. A risk precedes its command. */
 record EntryCards(PageText text) {
@@ -36,6 +39,16 @@ record EntryCards(PageText text) {
         : Markup.of("<ol class=\"entries\">\n%s</ol>\n", Markup.join(cards));
   }
 
+  /** Counts the cards of problems by their severity, which is that of their first entry. */
+  static String summary(List<DigestEntry> entries) {
+    return ProblemText.summary(
+        IntStream.range(0, entries.size())
+            .filter(i -> i == 0 || !entries.get(i - 1).sharesNext())
+            .mapToObj(entries::get)
+            .filter(it -> !it.isSuggestion())
+            .map(it -> Severity.valueOf(it.level().name())));
+  }
+
   private Markup entry(DigestEntry entry) {
     Remedy remedy = entry.remedy();
     List<Markup> commands = new ArrayList<>();
@@ -43,15 +56,17 @@ record EntryCards(PageText text) {
     remedy
         .requests()
         .forEach(it -> commands.add(text.request(Objects.requireNonNull(it.keyset()), it)));
-    Markup label = entry.isSuggestion() ? Markup.NONE : Markup.of("<b>%s:</b> ", remedy.waits() ? "Wait" : "Do");
+    Markup label =
+        entry.isSuggestion()
+            ? Markup.NONE
+            : Markup.of("<b>%s:</b> ", remedy.waits() ? "Wait" : "Do");
     return Markup.of(
         "%s%s%s%s%s",
         finding(entry),
-        remedy.text().isEmpty()
-            ? ""
-            : Markup.of("<p>%s%s</p>", label, text.draw(remedy.text())),
+        remedy.text().isEmpty() ? "" : Markup.of("<p>%s%s</p>", label, text.draw(remedy.text())),
         Markup.each("<p><b>Risk:</b> %s</p>", remedy.risks()),
-        folded(commands.size(), "command", Markup.each("<div class=\"command\">%s</div>", commands)),
+        folded(
+            commands.size(), "command", Markup.each("<div class=\"command\">%s</div>", commands)),
         entry.block().isEmpty()
             ? ""
             : Markup.of(
@@ -70,10 +85,11 @@ record EntryCards(PageText text) {
     Text finding = entry.finding().replace(Subject.Shared.class, it -> Text.NONE);
     String noun = all.isEmpty() ? "" : all.get(0).type().toLowerCase(Locale.ROOT);
     String subject = all.size() == 1 ? all.get(0).text() : PageText.count(all.size(), noun);
-    Markup names = Markup.of("%s", String.join(", ", all.stream().map(Subject::name).sorted().toList()));
+    Markup names =
+        Markup.of("%s", String.join(", ", all.stream().map(Subject::name).sorted().toList()));
     return Markup.of(
         "<p class=\"finding\"><b>%s%s</b> <span class=\"tag %s\">%3$s%s</span></p>%s",
-        all.isEmpty() || finding.toString().startsWith(subject) ? "" : subject + ": ",
+        all.isEmpty() || (all.size() == 1 && all.get(0).begins(finding)) ? "" : subject + ": ",
         text.draw(finding),
         entry.level().text(),
         entry.kind() == null ? "" : ": " + entry.kind(),
@@ -85,6 +101,8 @@ record EntryCards(PageText text) {
   private static Markup folded(int count, String noun, Markup all) {
     return count <= MOST
         ? all
-        : Markup.of("<details><summary>Show the %s</summary>%s</details>", PageText.count(count, noun), all);
+        : Markup.of(
+            "<details><summary>Show the %s</summary>%s</details>",
+            PageText.count(count, noun), all);
   }
 }

@@ -19,14 +19,21 @@ import java.util.stream.Stream;
  */
 record KeyCounts(Keyset keyset, PageText text) {
 
-  /** Draws how much data is on older keys, as the cell of the keyset. */
+  /**
+   * Draws how much data is on older keys, as the cell of the keyset. While the active key is
+   * compromised, it draws the data on compromised keys instead.
+   */
   Markup cell() {
     List<RotationDescriptor.Key> keys =
         keyset.keys().stream()
             .filter(key -> key.state() != KeyState.PENDING && key.state() != KeyState.DESTROYED)
             .toList();
+    boolean isUnreplaced = KeysetRow.isActiveCompromised(keyset);
+    String place = isUnreplaced ? "on compromised keys" : "on older keys";
     List<RotationDescriptor.Key> older =
-        keys.stream().filter(key -> key.state() != KeyState.ACTIVE).toList();
+        keys.stream()
+            .filter(key -> isUnreplaced ? key.compromised() : key.state() != KeyState.ACTIVE)
+            .toList();
     Instant oldest = counts(keys).map(References::countedAt).min(Instant::compareTo).orElse(null);
     if (oldest == null) {
       return keyset.data().isEmpty()
@@ -37,16 +44,20 @@ record KeyCounts(Keyset keyset, PageText text) {
     }
     long behind = sum(older);
     Markup age = text.age(oldest);
-    boolean isExposed = sum(older.stream().filter(RotationDescriptor.Key::compromised).toList()) > 0;
+    boolean isExposed =
+        sum(older.stream().filter(RotationDescriptor.Key::compromised).toList()) > 0;
     Object number =
-        behind == 0 ? "0" : Markup.of("<b class=\"%s\">%s</b>", isExposed ? "critical" : "info", Text.number(behind));
+        behind == 0
+            ? "0"
+            : Markup.of(
+                "<b class=\"%s\">%s</b>", isExposed ? "critical" : "info", Text.number(behind));
     if (isComplete(keys)) {
       return PageRow.cell(
-          Markup.of("%s of %s on older keys", number, PageText.count(sum(keys), "value")),
+          Markup.of("%s of %s %s", number, PageText.count(sum(keys), "value"), place),
           Markup.of("counted %s", age));
     }
     return PageRow.cell(
-        behind == 0 ? "Not fully counted" : Markup.of("At least %s on older keys", number),
+        behind == 0 ? "Not fully counted" : Markup.of("At least %s %s", number, place),
         Markup.of("partial count, %s", age));
   }
 

@@ -35,7 +35,9 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 ? new RunProgress(run, notes.run()).cell()
                 : new KeyCounts(keyset, text).cell(),
             state(worst, suggested)),
-        Markup.of("%s%s", new KeysetBox(name, keyset, notes, text).draw(), new EntryCards(text).draw(suggested)),
+        Markup.of(
+            "%s%s",
+            new KeysetBox(name, keyset, notes, text).draw(), new EntryCards(text).draw(suggested)),
         isOpen);
   }
 
@@ -65,7 +67,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         : since.plus(DurationFormatterUtils.parse(policy.period(), DurationFormat.Style.COMPOSITE));
   }
 
-  private static boolean isActiveCompromised(Keyset keyset) {
+  static boolean isActiveCompromised(Keyset keyset) {
     return active(keyset).filter(RotationDescriptor.Key::compromised).isPresent();
   }
 
@@ -87,7 +89,9 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
       return PageRow.cell(
           policy.period().equals("never") ? "Rotates on request" : "Rotation waits");
     }
-    boolean isBlocked = keyset.next().blockedBy() != null && List.of("promote", "add-spare").contains(keyset.next().action());
+    boolean isBlocked =
+        keyset.next().blockedBy() != null
+            && List.of("promote", "add-spare").contains(keyset.next().action());
     if (!at.isAfter(text.now())) {
       return PageRow.cell(
           isBlocked ? PageRow.colored("warning", "Rotation is blocked") : "Rotation is due",
@@ -116,9 +120,11 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
               isActiveCompromised(keyset)
                   ? "Active key compromised"
                   : PageText.count(compromised, "compromised key")));
-    } else {
-      worst.ifPresent(it -> facts.add(it.kind().name()));
     }
+    worst
+        .map(it -> it.kind().name())
+        .filter(kind -> compromised == 0 || !kind.startsWith("compromised-"))
+        .ifPresent(facts::add);
     long scheduled =
         keyset.keys().stream().filter(key -> key.state() == KeyState.DESTROY_SCHEDULED).count();
     if (scheduled > 0) {

@@ -7,10 +7,8 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageStyle;
 import dev.latchkey.actuate.internal.text.PageText;
-import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
@@ -21,12 +19,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The {@link RotationEndpoint} as a page for people: problems first, then keysets, secrets,
@@ -59,9 +55,9 @@ final class RotationPage {
     this.problems = problems;
     this.notes = notes;
     this.text = text;
-    for (Problem each : problems.stream().sorted(Comparator.comparing(Problem::severity)).toList()) {
-      Subject.withShared(Stream.ofNullable(each.subject()).toList(), each.finding())
-          .forEach(subject -> worst.putIfAbsent(subject, each));
+    for (Problem each :
+        problems.stream().sorted(Comparator.comparing(Problem::severity)).toList()) {
+      each.subjects().forEach(subject -> worst.putIfAbsent(subject, each));
     }
   }
 
@@ -74,7 +70,6 @@ final class RotationPage {
   }
 
   private Markup page() {
-    String summary = problems.isEmpty() ? "OK" : ProblemText.summary(problems);
     String title =
         status.application() == null ? "Latchkey" : "Latchkey in " + status.application();
     SecretRows rows = new SecretRows(text);
@@ -82,6 +77,7 @@ final class RotationPage {
         ProblemDigest.of(status, problems, notes, text).stream()
             .filter(it -> it.level() != Level.OPTIONAL)
             .toList();
+    String summary = problems.isEmpty() ? "OK" : EntryCards.summary(due);
     return Markup.of(
         """
         <!DOCTYPE html>
@@ -107,12 +103,20 @@ final class RotationPage {
         summary,
         new Markup(PageStyle.CSS),
         title,
-        problems.isEmpty() ? "ok" : "attention " + Collections.min(problems, Comparator.comparing(Problem::severity)).severity().text(),
+        problems.isEmpty()
+            ? "ok"
+            : "attention "
+                + Collections.min(problems, Comparator.comparing(Problem::severity))
+                    .severity()
+                    .text(),
         summary,
         text.time(text.now()),
         problems.stream().anyMatch(Problem::forbidsRestart) ? DO_NOT_RESTART : Markup.NONE,
         Markup.each("<span>%s</span> ", facts()),
-        due.isEmpty() ? "" : Markup.of("<section>\n<h2>What to do</h2>\n%s</section>\n", new EntryCards(text).draw(due)),
+        due.isEmpty()
+            ? ""
+            : Markup.of(
+                "<section>\n<h2>What to do</h2>\n%s</section>\n", new EntryCards(text).draw(due)),
         PageRow.table(
             "Keysets",
             rows(status.keysets(), Subject::keyset, this::keyset),
@@ -170,7 +174,9 @@ final class RotationPage {
   /** Names the keyset that rotates first, and those whose rotation reads the same. */
   private Optional<Markup> nextRotation() {
     Map<String, Instant> planned = new TreeMap<>();
-    status.keysets().forEach((name, it) -> planned.compute(name, (key, none) -> KeysetRow.rotatesAt(it)));
+    status
+        .keysets()
+        .forEach((name, it) -> planned.compute(name, (key, none) -> KeysetRow.rotatesAt(it)));
     if (planned.isEmpty()) {
       return Optional.empty();
     }
@@ -178,7 +184,11 @@ final class RotationPage {
         at -> at.isAfter(text.now()) ? TimeText.distance(at, text.now()) : "is due";
     String first = when.apply(Collections.min(planned.values()));
     List<String> names =
-        planned.keySet().stream().filter(it -> when.apply(planned.get(it)).equals(first)).toList();
+        planned.entrySet().stream()
+            .filter(it -> when.apply(it.getValue()).equals(first))
+            .sorted(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
+            .toList();
     return Optional.of(
         Markup.of(
             "Next rotation %s: <b>%s</b>",
@@ -199,7 +209,11 @@ final class RotationPage {
     return all.entrySet().stream()
         .sorted(
             Comparator.<Map.Entry<String, T>>comparingInt(
-                    each -> problem.apply(each.getKey()).map(it -> RANKS.indexOf(it.severity())).orElse(RANKS.size()))
+                    each ->
+                        problem
+                            .apply(each.getKey())
+                            .map(it -> RANKS.indexOf(it.severity()))
+                            .orElse(RANKS.size()))
                 .thenComparing(Map.Entry::getKey))
         .map(each -> row.draw(each.getKey(), each.getValue(), problem.apply(each.getKey())))
         .toList();
@@ -207,11 +221,13 @@ final class RotationPage {
 
   /** An optional step is drawn inside the row, with the command for that keyset alone. */
   private Markup keyset(String name, Keyset keyset, Optional<Problem> problem) {
-    List<Problem> own = problems.stream().filter(it -> name.equals(it.name())).toList();
+    List<Problem> own =
+        problems.stream().filter(it -> it.subjects().contains(Subject.keyset(name))).toList();
     List<DigestEntry> suggested =
-        new ProblemDigest(status.keysets(), text).entries(own, Set.of(name), notes).stream()
-            .filter(it -> it.level() == Level.OPTIONAL)
-            .toList();
+        new ProblemDigest(status.keysets(), text)
+            .entries(own, Set.of(name), notes).stream()
+                .filter(it -> it.level() == Level.OPTIONAL)
+                .toList();
     return new KeysetRow(name, keyset, notes.apply(name), text)
         .draw(problem, suggested, status.keysets().size() <= FEW);
   }

@@ -42,6 +42,7 @@ final class PageRowsTests {
   private @Nullable String period = "90d";
   private @Nullable String failure;
   private @Nullable String keptBy;
+  private boolean isLeaked;
   private KeysetNotes notes = KeysetNotes.NONE;
 
   @ParameterizedTest
@@ -74,6 +75,11 @@ final class PageRowsTests {
 
     keysets.put("visits", keyset());
     assertThat(words(page(keysets))).contains("Next rotation in 9 days: tokens, visits Keysets");
+
+    next = new Next("promote", "9", inDays(9).plusSeconds(60), null);
+    keysets.put("audit", keyset());
+    keysets.put("files", keyset());
+    assertThat(words(page(keysets))).contains("Next rotation in 9 days: tokens and 3 more");
   }
 
   @ParameterizedTest
@@ -116,6 +122,44 @@ final class PageRowsTests {
     assertThat(closedRow()).contains("1 compromised key", "1 scheduled for destruction");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "keyset-frozen, 1 compromised key keyset-frozen",
+    "compromised-data, 1 compromised key"
+  })
+  void saysWhyAKeysetWithCompromisedKeysIsCritical(String kind, String expected) {
+    add(KeyState.COMPROMISED, null);
+    problems.add(ProblemKind.critical(kind).reported("no").about(Subject.keyset("orders")));
+
+    assertThat(closedRow()).endsWith("Critical " + expected);
+  }
+
+  @Test
+  void countsTheDataOfACompromisedActiveKeyAsExposed() {
+    isLeaked = true;
+    add(KeyState.ACTIVE, count(1200, 1, /* isComplete= */ true));
+
+    assertThat(page(Map.of("orders", keyset())))
+        .contains("<b class=\"critical\">1,200</b> of 1,200 values on compromised keys")
+        .doesNotContain("on older keys");
+  }
+
+  @Test
+  void hidesTheSuggestionOfEveryKeysetThatSharesAProblem() {
+    add(KeyState.RETIRED, count(5, 1, /* isComplete= */ true));
+    add(KeyState.ACTIVE, count(5, 1, /* isComplete= */ true));
+    Text shared = new Text(List.of(new Subject.Shared(List.of("audit", "orders"))));
+    problems.add(
+        ProblemKind.BACKUP_OUTDATED
+            .of("it is old%s", shared)
+            .act("Back up.")
+            .about(Subject.keyset("audit")));
+
+    assertThat(page(Map.of("audit", keyset(), "orders", keyset(), "visits", keyset())))
+        .containsOnlyOnce("Suggested: Re-encrypt")
+        .containsSubsequence("<h3>visits", "Suggested: Re-encrypt");
+  }
+
   @Test
   void saysThatRowsKeepAKeyInsteadOfAnnouncingItsStep() {
     keptBy = "rows of <a> keep it";
@@ -144,7 +188,10 @@ final class PageRowsTests {
     add(KeyState.ACTIVE, null);
     Text shared = new Text(List.of(new Subject.Shared(List.of("audit", "orders"))));
     problems.add(
-        ProblemKind.NOT_BACKED_UP.of("no backup is recorded%s", shared).act("Back up.").about(Subject.keyset("audit")));
+        ProblemKind.NOT_BACKED_UP
+            .of("no backup is recorded%s", shared)
+            .act("Back up.")
+            .about(Subject.keyset("audit")));
 
     assertThat(closedRow()).endsWith(" Critical key-not-backed-up");
     assertThat(page(Map.of()))
@@ -163,8 +210,15 @@ final class PageRowsTests {
 
     assertThat(page(Map.of()))
         .containsOnlyOnce("the key is old")
+        .contains(">1 warning</p>")
         .containsSubsequence(
-            "12 keysets", "warning: old", "k0, k1", "Reads may fail.", "Show the 12 commands", "rotation/k0", "rotation/k11");
+            "12 keysets",
+            "warning: old",
+            "k0, k1",
+            "Reads may fail.",
+            "Show the 12 commands",
+            "rotation/k0",
+            "rotation/k11");
   }
 
   @Test
@@ -270,7 +324,7 @@ final class PageRowsTests {
             String.valueOf(keys.size() + 1),
             null,
             state,
-            state == KeyState.COMPROMISED,
+            state == KeyState.COMPROMISED || isLeaked,
             "AES256_GCM",
             "24h",
             Map.of(RotationDescriptor.kebab(state), inDays(-36)),

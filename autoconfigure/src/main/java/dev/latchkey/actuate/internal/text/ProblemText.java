@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lays out problems and suggestions for a terminal. */
 public final class ProblemText {
@@ -22,9 +23,13 @@ public final class ProblemText {
 
   /** Counts problems by severity, such as {@code 1 critical, 2 warnings}, or says {@code ok}. */
   public static String summary(List<Problem> problems) {
+    return summary(problems.stream().map(Problem::severity));
+  }
+
+  /** Counts severities in the words of {@link #summary(List)}. */
+  public static String summary(Stream<Severity> severities) {
     Map<Severity, Long> counts =
-        problems.stream()
-            .collect(Collectors.groupingBy(Problem::severity, TreeMap::new, Collectors.counting()));
+        severities.collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()));
     return counts.entrySet().stream()
         .map(
             each ->
