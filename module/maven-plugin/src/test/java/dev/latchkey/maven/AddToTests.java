@@ -129,6 +129,7 @@ class AddToTests {
         saved("UTF-16", "\uFEFF" + FULL.replace("UTF-8", "UTF-16"), UTF_16LE),
         saved("entity of HTML", FULL.replace("é", "&eacute;"), UTF_8),
         saved("one line", FULL.replaceAll("\n *", ""), UTF_8),
+        saved("property named groupId", FULL.replace("web.version", "groupId"), UTF_8),
         saved("no section", pom("shop", ""), UTF_8),
         saved("empty sections", pom("shop", empty), UTF_8));
   }
@@ -197,7 +198,7 @@ class AddToTests {
   @Test
   void printsTheStarterForAParentUntilAnApplicationHasIt() throws Exception {
     write("", pom("shop", modules("web")));
-    write("web", pom("web", parent("shop", "1")));
+    write("web", pom("web", parent("shop", "1") + REPOSITORIES));
     Model web = effective("web");
 
     assertThat(apply("", NEW)).isZero();

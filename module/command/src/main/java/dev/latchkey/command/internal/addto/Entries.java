@@ -75,7 +75,7 @@ record Entries(Element lines) {
       throw notInherited("No module inherits from " + named);
     }
     add(build.top(), "properties/" + Versions.PROPERTY, "version " + version());
-    for (Pom pom : build.lineage(named)) {
+    for (Pom pom : Stream.concat(build.lineage(named).stream(), heirs.stream()).toList()) {
       // Maven asks a module's own repositories before those that the module inherits
       for (String path :
           List.of("repositories/repository", "pluginRepositories/pluginRepository")) {
@@ -108,8 +108,8 @@ record Entries(Element lines) {
     for (String name : path.split("/", -1)) {
       ours = children(ours, name).findFirst().orElseThrow();
       String key = key(ours);
-      Optional<Element> existing =
-          children(theirs, name).filter(it -> key(it).equals(key)).findFirst();
+      Optional<Element> existing = // a section has no key, but a property can be named 'id'
+          children(theirs, name).filter(it -> key.isEmpty() || key(it).equals(key)).findFirst();
       if (existing.isEmpty()) {
         pom.insert(ours, theirs, previous(name, theirs, path.equals(STARTER)));
         pom.describe("added " + description);
