@@ -130,7 +130,7 @@ final class Action {
   }
 
   private Report backUp(ActionRequest request) {
-    logger.info("Performing backup (requested by {})", request.by());
+    logger.info("Performing the action backup (requested by {})", request.by());
     ActionAudit audit = new ActionAudit(context);
     BackupWriter.Written backup;
     try {
@@ -324,7 +324,7 @@ final class Action {
     Optional<AttendedRun> run = rotation.owned(name).flatMap(it -> it.data().attendedRun());
     run.ifPresent(it -> process.beforeExit(it::leave));
     logger.info(
-        "Performing {} on {} (requested by {})",
+        "Performing the action {} on {} (requested by {})",
         request.action(),
         Printable.name(name),
         request.by());

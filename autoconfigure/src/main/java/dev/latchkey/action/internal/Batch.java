@@ -203,7 +203,11 @@ final class Batch {
   }
 
   private void announce(String keyset) {
-    logger.info("Performing {} on {} (requested by {})", request.action(), keyset, request.by());
+    logger.info(
+        "Performing the action {} on keyset {} (requested by {})",
+        request.action(),
+        keyset,
+        request.by());
   }
 
   private void failed(String keyset, @Nullable String key, RuntimeException failure) {

@@ -37,7 +37,7 @@ record PauseAll(
             .sorted()
             .toList();
     for (String name : names) {
-      logger.info("Performing pause on {} (requested by {})", name, all.by());
+      logger.info("Performing the action pause on keyset {} (requested by {})", name, all.by());
       try {
         Performed result = (Performed) Objects.requireNonNull(operations.perform(all.on(name)));
         RunState run = operations.notes(name).run();

@@ -29,7 +29,7 @@ record RewrapAll(
     List<String> names = rotation.owners().stream().map(KeysetOwner::name).sorted().toList();
     Map<String, Performed> done = new LinkedHashMap<>();
     for (String name : names) {
-      logger.info("Performing rewrap on {} (requested by {})", name, all.by());
+      logger.info("Performing the action rewrap on keyset {} (requested by {})", name, all.by());
       ActionRequest one =
           new ActionRequest(name, all.action(), all.key(), all.data(), all.force(), all.by());
       try {

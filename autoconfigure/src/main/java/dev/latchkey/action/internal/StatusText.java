@@ -159,7 +159,9 @@ final class StatusText {
   }
 
   private void details(String name, Keyset keyset, Predicate<RotationDescriptor.Key> showsReceipt) {
-    line("Keyset %s: %s, generation %s".formatted(name, keyset.template(), keyset.generation()));
+    line(
+        "Keyset %s: key type %s, generation %s (the keyset's version number)"
+            .formatted(name, keyset.template(), keyset.generation()));
     keyset.keys().stream()
         .filter(
             showsReceipt.or(it -> it.destruction() == null || it.destruction().receipt() == null))
@@ -170,7 +172,7 @@ final class StatusText {
     RotationDescriptor.Kms kms = keyset.kms();
     if (kms != null && kms.version() != null) {
       line(
-          "  The keyset is encrypted with the KMS key %s, version %s%s"
+          "  The stored keyset is itself encrypted, with the key-encryption key %s, version %s%s"
               .formatted(
                   kms.key(),
                   kms.version(),
@@ -207,7 +209,8 @@ final class StatusText {
       String bound = counted.complete() ? "" : "at least ";
       new TreeMap<>(counted.byData())
           .forEach(
-              (data, rows) -> facts.add((rows > 0 ? bound : "") + Text.number(rows) + " " + data));
+              (data, rows) ->
+                  facts.add("used by " + (rows > 0 ? bound : "") + Text.number(rows) + " " + data));
       if (!counted.complete()) {
         facts.add("not all data is counted");
       }
@@ -257,7 +260,7 @@ final class StatusText {
                 .forEach(
                     it ->
                         routine.add(
-                            "NEXT      %s: the %s are in mode %s"
+                            "NEXT      %s: the %s use the plaintext mode %s"
                                 .formatted(name, it.data(), it.mode())));
             routine.addAll(step.lines());
           }

@@ -194,7 +194,7 @@ final class KeysetsConfiguration {
     for (String name :
         registry.names().stream().filter(it -> !registry.absent().contains(it)).toList()) {
       logger.info(
-          "Keyset {}: loaded from the store (generation {})",
+          "Keyset {}: loaded from the store (generation {}, the keyset's version number)",
           name,
           registry.snapshot(name).generation());
     }

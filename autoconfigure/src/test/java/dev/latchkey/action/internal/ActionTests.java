@@ -361,7 +361,7 @@ final class ActionTests {
     withVariable("rotate").run().close();
     assertThat(output)
         .contains("LATCHKEY_ACTION", "and is ignored")
-        .doesNotContain("performed rotate");
+        .doesNotContain("performed the action rotate");
   }
 
   private SpringApplicationBuilder withVariable(String action) {

@@ -182,8 +182,10 @@ class StartupSummaryTests {
     start("--latchkey.summary=false").close();
 
     assertThat(output)
-        .containsOnlyOnce("Keyset orders: loaded from the store (generation 1)")
-        .containsOnlyOnce("Keyset receipts: loaded from the store (generation 1)");
+        .containsOnlyOnce(
+            "Keyset orders: loaded from the store (generation 1, the keyset's version number)")
+        .containsOnlyOnce(
+            "Keyset receipts: loaded from the store (generation 1, the keyset's version number)");
   }
 
   @Test

@@ -174,7 +174,11 @@ final class JarActionsIntegrationTests {
             .data()
             .reencrypt("bob", /* rate= */ null);
         waiting = act("reencrypt");
-        SOON.until(() -> waiting.log().contains("Re-encryption on " + InstanceName.get()));
+        SOON.until(
+            () ->
+                waiting
+                    .log()
+                    .contains("Re-encryption in progress on instance " + InstanceName.get()));
       }
       assertThat(waiting.exitsWith(0))
           .contains("is complete", "requested by bob", "No plaintext is left");

@@ -105,11 +105,17 @@ public final class ProblemLog {
         .filter(it -> it.remedy().commands().equals(fix.commands()))
         .filter(it -> it.remedy().requests().equals(fix.requests()))
         .findFirst()
-        .map(
-            it ->
-                problem.loggedWith(
-                    Text.of("The fix for %s above covers this too.", it.kind().name())))
+        .map(it -> problem.loggedWith(sameFixAs(it)))
         .orElse(problem);
+  }
+
+  private static Text sameFixAs(Problem logged) {
+    return logged.remedy().requests().equals(List.of(Request.reencrypt()))
+        ? Text.of(
+            "A re-encryption fixes this. One run covers all columns of the keyset, so the log shows its command only once.")
+        : Text.of(
+            "This needs no separate step: the commands that are logged above for the problem %s also fix it.",
+            logged.kind().name());
   }
 
   private void appeared(Problem problem) {

@@ -44,6 +44,9 @@ class ProblemLogTests {
     assertThat(events)
         .map(it -> it.getArgumentArray()[2].toString().contains("reencrypt"))
         .containsExactly(true, false, false, true);
+    assertThat(events)
+        .map(it -> it.getArgumentArray()[2].toString().contains("A re-encryption fixes this."))
+        .containsExactly(false, true, true, false);
   }
 
   @Test

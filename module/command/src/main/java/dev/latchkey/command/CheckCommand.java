@@ -125,7 +125,7 @@ final class CheckCommand implements Callable<Integer> {
         .ifPresent(warnings::add);
     warnings.forEach(each -> console.line("WARNING  %s", each));
     if (skipped > 0) {
-      console.line("Skipped: %s", skipped);
+      console.line("Skipped checks: %s", skipped);
     }
     if (problems.isEmpty() && !warnings.isEmpty()) {
       console.line("Warnings: %s", warnings.size());

@@ -109,7 +109,7 @@ final class FailedRows<I> {
   @Override
   public String toString() {
     return notDecrypted
-        + " not decrypted"
-        + (notWritten == 0 ? "" : ", " + notWritten + " not written");
+        + " failed to decrypt"
+        + (notWritten == 0 ? "" : ", " + notWritten + " failed to be written");
   }
 }

@@ -486,7 +486,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     save(state.claimedBy(instance, heartbeat), generation);
     triggers.claimed();
     logger.info(
-        "{}: {} on {} (requested by {}){}",
+        "{}: {} on instance {} (requested by {}){}",
         description(),
         state.progress().read() == 0 ? "started" : "resumed after " + state.progress(),
         instance,

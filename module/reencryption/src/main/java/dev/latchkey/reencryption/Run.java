@@ -271,7 +271,7 @@ final class Run<I> {
     boolean decrypts = reencryptor instanceof RoutedReencryptor values && values.decrypts();
     long earlier = writtenEarlier + joined;
     logger.info(
-        "{} of the {} with keyset {}, {}: {} read, {} {}{}, {} changed in the meantime, {}{}",
+        "{} of the {} with keyset {}, {}: {} read, {} {}{}, {} changed by other writers during the run, {}{}",
         decrypts ? "Decryption" : "Re-encryption",
         rows.what(),
         reencryptor.keyset(),
@@ -279,7 +279,10 @@ final class Run<I> {
         read,
         reencrypted,
         decrypts ? "decrypted" : "re-encrypted",
-        earlier == 0 ? "" : " now and %s earlier (together with another column)".formatted(earlier),
+        earlier == 0
+            ? ""
+            : " now and %s earlier (along with a blind index or another column of the row)"
+                .formatted(earlier),
         overtaken,
         failed,
         rest);

@@ -409,7 +409,9 @@ class OneWriteIntegrationTests {
         .contains("4500 re-encrypted", "750 remaining, 60 per second, about 13s left");
     assertThat(RowFigures.of(written))
         .isEqualTo(new KeysetStatus.Reencryption.Rows(1250, 1250, 0, 250L, 20));
-    assertThat(log).contains("1500 read, 0 re-encrypted now and 1500 earlier (together with another column)");
+    assertThat(log)
+        .contains(
+            "1500 read, 0 re-encrypted now and 1500 earlier (along with a blind index or another column of the row)");
   }
 
   private static Tenants asRole(String role, String... names) {

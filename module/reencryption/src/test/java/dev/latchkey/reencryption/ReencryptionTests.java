@@ -194,7 +194,7 @@ class ReencryptionTests {
                 + " left unchanged")
         .endsWith(
             "Re-encryption of the jars on the shelf with keyset orders, done: 30 read, 15"
-                + " re-encrypted, 0 changed in the meantime, 15 not decrypted");
+                + " re-encrypted, 0 changed by other writers during the run, 15 failed to decrypt");
   }
 
   @Test

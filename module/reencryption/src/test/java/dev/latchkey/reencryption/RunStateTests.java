@@ -65,18 +65,18 @@ class RunStateTests {
           PAUSED         | NONE      |           |     | reencryption-paused     | Re-encryption paused: FIGURES, 900 remaining
           PAUSED         | NONE      | outdated automatic | | reencryption-paused | Re-encryption paused: FIGURES, 900 remaining
           PAUSED         | NONE      | decrypt   |     | reencryption-paused     | Decryption paused: FIGURES, 900 remaining
-          INTERRUPTED    | HERE      |           | U   | reencryption-incomplete | Re-encryption on HERE
-          INTERRUPTED    | ELSEWHERE |           |     | reencryption-incomplete | Re-encryption on other/1: FIGURES, 900 remaining; disk full
+          INTERRUPTED    | HERE      |           | U   | reencryption-incomplete | Re-encryption in progress on instance HERE
+          INTERRUPTED    | ELSEWHERE |           |     | reencryption-incomplete | Re-encryption in progress on instance other/1: FIGURES, 900 remaining; disk full
           INTERRUPTED    | EXPIRED   | automatic |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
           INTERRUPTED    | NONE      |           |     | reencryption-incomplete | Re-encryption waiting for an instance: FIGURES, 900 remaining; disk full
-          INTERRUPTED    | ELSEWHERE | decrypt   |     | reencryption-incomplete | Decryption on other/1: FIGURES, 900 remaining; disk full
+          INTERRUPTED    | ELSEWHERE | decrypt   |     | reencryption-incomplete | Decryption in progress on instance other/1: FIGURES, 900 remaining; disk full
           BETWEEN_PASSES | NONE      | early     | UPA | writes-paused           | Re-encryption waiting about 1435 minutes for all instances to use the new key: FIGURES; another instance may use the old key
           BETWEEN_PASSES | NONE      |           | UPAW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
-          OPEN           | HERE      |           | UPA |                         | Re-encryption on HERE
-          OPEN           | HERE      | decrypt   | U   |                         | Decryption on HERE
-          OPEN           | ELSEWHERE |           | UPA |                         | Re-encryption on other/1: FIGURES, 900 remaining, about 46s left
-          OPEN           | ELSEWHERE | outdated  | UPA |                         | Re-encryption on other/1: FIGURES, 900 remaining, about 46s left
-          OPEN           | ELSEWHERE | decrypt   | U   |                         | Decryption on other/1: FIGURES, 900 remaining, about 46s left
+          OPEN           | HERE      |           | UPA |                         | Re-encryption in progress on instance HERE
+          OPEN           | HERE      | decrypt   | U   |                         | Decryption in progress on instance HERE
+          OPEN           | ELSEWHERE |           | UPA |                         | Re-encryption in progress on instance other/1: FIGURES, 900 remaining, about 46s left
+          OPEN           | ELSEWHERE | outdated  | UPA |                         | Re-encryption in progress on instance other/1: FIGURES, 900 remaining, about 46s left
+          OPEN           | ELSEWHERE | decrypt   | U   |                         | Decryption in progress on instance other/1: FIGURES, 900 remaining, about 46s left
           OPEN           | EXPIRED   |           | UPW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining
           OPEN           | EXPIRED   | decrypt   | UW  |                         | Decryption waiting for an instance: FIGURES, 900 remaining
           OPEN           | NONE      |           | UPW |                         | Re-encryption waiting for an instance: FIGURES, 900 remaining

@@ -138,7 +138,9 @@ final class WritingIntegrationTests {
     assertThat(stored(database).get(1).strip()).isEqualTo(tooLong);
     assertThat(texts.decrypt(stored(database).get(3))).isEqualTo("d");
     assertThat(ownLines(log))
-        .contains("Cannot write ID 2 of the rows of person.name: value too long", "1 not written")
+        .contains(
+            "Cannot write ID 2 of the rows of person.name: value too long",
+            "1 failed to be written")
         .doesNotContain("canary");
     assertThat(names.run().current()).isEqualTo(3);
   }

@@ -110,7 +110,7 @@ public final class RunText {
       return "paused";
     }
     return state.hasWorker()
-        ? "on " + run.instance()
+        ? "in progress on instance " + run.instance()
         : Objects.requireNonNullElse(waiting(state), "waiting for an instance");
   }
 

@@ -41,7 +41,7 @@ public record Comparison(
         .map(
             names ->
                 Printable.name(
-                    "Comparison: equal for %s. Each of these variables has the same value as the stored secret that it overrides. Unless other code needs a variable, remove it from this application, and keep a copy for rollbacks"
+                    "Comparison: equal for %s. Each of these has the same value as the stored secret that it overrides. Unless other code needs a variable, remove it from this application, and keep a copy for rollbacks"
                         .formatted(names)));
   }
 

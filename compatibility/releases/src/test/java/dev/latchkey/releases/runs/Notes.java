@@ -34,7 +34,8 @@ record Notes(Path store, List<String> urls) {
 
   /** Versions differ in which pass writes a value. */
   private static final Pattern WRITTEN =
-      Pattern.compile("(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\(together with another column\\))");
+      Pattern.compile(
+          "(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\((?:together with another column|along with a blind index or another column of the row)\\))");
 
   /** Creates a database, and returns its URL. */
   static String inPostgres(String name) {
@@ -97,7 +98,15 @@ record Notes(Path store, List<String> urls) {
     return END.matcher(start(version, exitCode, arguments))
         .results()
         .map(line -> WRITTEN.matcher(line.group()).replaceAll(Notes::sum))
+        .map(Notes::inCurrentWords)
         .toList();
+  }
+
+  /** Releases have other words for the same figures. */
+  private static String inCurrentWords(String line) {
+    return line.replace(" changed in the meantime", " changed by other writers during the run")
+        .replace(" not decrypted", " failed to decrypt")
+        .replace(" not written", " failed to be written");
   }
 
   private static String sum(MatchResult written) {

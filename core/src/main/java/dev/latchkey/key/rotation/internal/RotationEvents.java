@@ -80,7 +80,11 @@ final class RotationEvents {
 
   void created(KeysetMetadata first, String location) {
     long active = first.active().id();
-    logger.info("Keyset {}: created at {}, active key {}", keyset.name(), location, active);
+    logger.info(
+        "Keyset {}: created with active key {}, and saved in the store under the internal name {}",
+        keyset.name(),
+        active,
+        location);
     listener.accept(new KeysetCreated(keyset, active));
   }
 
@@ -238,10 +242,10 @@ final class RotationEvents {
 
   void performed(KeyAction action, @Nullable Long key, boolean forced) {
     logger.info(
-        "Keyset {}: performed {}{}{}",
+        "Keyset {}: performed the action {}{}{}",
         keyset.name(),
         action.text(),
-        key == null ? "" : " on " + key,
+        key == null ? "" : " on key " + key,
         forced ? " (forced)" : "");
   }
 

@@ -463,8 +463,8 @@ class KeyDestructionTests {
     assertThat(log.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsSubsequence(
-            "Keyset orders: performed rotate (forced)",
-            "Keyset orders: performed schedule-destroy on " + key,
+            "Keyset orders: performed the action rotate (forced)",
+            "Keyset orders: performed the action schedule-destroy on key " + key,
             "Keyset orders: requested destroy on %s (forced)".formatted(key));
   }
 

@@ -170,10 +170,12 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private void printDefaults(List<String> locations) {
     if (!locations.isEmpty()) {
-      print("These secrets stay in your files, since they are only defaults that a server overrides with variables:", locations);
+      print(
+          "These secrets stay in your files, as defaults for development. Each server must have its own value, from\nthe store or an environment variable, or else it uses the default:",
+          locations);
       console.print(
-          ("The command audit still reports them. Once no server uses these defaults, delete them, and set the variables\n"
-                  + "in development too. To keep them instead, accept all current findings with `%s`.\n")
+          ("The command audit still reports these defaults. Once no server uses them, delete them from the files, and\n"
+                  + "let developers set these properties through environment variables.\nTo keep the defaults instead, accept all current findings with `%s`.\n")
               .formatted(project.advice().command("audit", "--write-baseline")));
     }
   }

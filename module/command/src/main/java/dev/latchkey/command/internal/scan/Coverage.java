@@ -44,11 +44,13 @@ public record Coverage(
     if (!skipped.isEmpty()) {
       unread.add(count(skipped.size(), "skipped file") + " (see the notes)");
     }
-    return "Read %s%s.%nNot read: %s.%n"
+    return "Read %s%s.%n%s.%n"
         .formatted(
             count(files, "file"),
             files == 0 ? "" : ": " + kinds,
-            unread.isEmpty() ? "nothing" : Printable.inJavaNotation(String.join(", ", unread)));
+            unread.isEmpty()
+                ? "No file was left out"
+                : "Not read: " + Printable.inJavaNotation(String.join(", ", unread)));
   }
 
   private static String label(FileKind kind) {

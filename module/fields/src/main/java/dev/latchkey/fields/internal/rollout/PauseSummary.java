@@ -20,11 +20,11 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
     List<String> lines = new ArrayList<>(pause.space());
     if (pause.createsStore()) {
       lines.add(
-          "The migration creates the table for keys. If you had that table before, restore it instead.");
+          "The migration creates the keysets' table. If that table existed before, restore it instead.");
     }
     if (plan.takesTextForValues(Stage.ENCRYPT)) {
       lines.add(
-          "If a converter encrypted these rows, name it in @Formerly(converter=...).");
+          "If other code encrypted these rows, name a converter in @Formerly(converter=...).");
     }
     plan.before(Stage.ENCRYPT)
         .filter(each -> each.mode() != Plaintext.ACCEPT)
@@ -34,7 +34,7 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
     lines.add(
         "Next, read the migration's comments. Start the application locally: it logs each @Query that will fail.");
     lines.add(
-        "Scale to zero, turn off automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
+        "Scale to zero, disable automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
     step(
         "Back up the new keys:",
         Stream.of(plan.action("backup") + " --latchkey.output=DIRECTORY"),

@@ -266,7 +266,7 @@ public final class Rollout {
           .ifPresent(
               command ->
                   out.line(
-                      "If keyset %s is new, the application's Vault policy does not permit it yet. Once the keyset is in your properties, run:%n    %s",
+                      "If keyset %s is new, the application's Vault policy does not permit it yet. With the keyset declared, run this before deploying:%n    %s",
                       keyset, command));
       return Optional.empty();
     }
