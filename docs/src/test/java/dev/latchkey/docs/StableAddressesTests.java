@@ -14,6 +14,7 @@ class StableAddressesTests {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "fields/converters.md",
         "fields/existing-rows.md#1-prepare-the-table",
         "fields/existing-rows.md#2-write-plaintext",
         "fields/existing-rows.md#3-move-the-constraints",

@@ -49,8 +49,8 @@ public final class TokenSecrets {
   private static String paragraph(String name, String source) {
     return String.join(
         System.lineSeparator(),
-        "If %s signs this application's tokens, import it into a keyset.".formatted(name),
-        "Latchkey then rotates the signing key, and existing tokens stay valid. See \"Take over a token key\" in the manual:",
+        "If %s signs this application's tokens, you can import it into a keyset.".formatted(name),
+        "Latchkey then rotates the signing key, and existing tokens stay valid. The manual's page \"Take over a token key\" has the steps, which include this property:",
         "  latchkey.keysets.tokens.import-from=" + source,
         "");
   }

@@ -20,11 +20,11 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
     List<String> lines = new ArrayList<>(pause.space());
     if (pause.createsStore()) {
       lines.add(
-          "The migration creates the keysets' table. If that table existed before, restore it instead.");
+          "The migration also creates the keysets' table. If you lost that table, restore it from a backup.");
     }
     if (plan.takesTextForValues(Stage.ENCRYPT)) {
       lines.add(
-          "If other code encrypted these rows, name a converter in @Formerly(converter=...).");
+          "If your code already encrypts these rows, first follow Latchkey's docs/fields/converters.md.");
     }
     plan.before(Stage.ENCRYPT)
         .filter(each -> each.mode() != Plaintext.ACCEPT)
