@@ -26,8 +26,7 @@ record SecretRows(PageText text) {
         List.of(
             PageRow.cell("Version " + secret.version(), secret.stale() ? "stale" : ""),
             lease == null
-                ? PageRow.cell(
-                    "Follows the store", Markup.of("confirmed %s", text.age(confirmed)))
+                ? PageRow.cell("Follows the store", Markup.of("confirmed %s", text.age(confirmed)))
                 : lease(lease),
             PageRow.cell(secret.reference()),
             PageRow.state(worst, secret.problem() == null && !secret.stale())),

@@ -145,7 +145,8 @@ class RotationEndpointWebTests {
 
     assertThat(get("/actuator/rotation", 200).at("/attention/0").asString())
         .contains("is past its usage limit (max-operations is 1000)")
-        .contains("Send {\"action\": \"rotate\", \"force\": true} to the rotation endpoint. Risk: ");
+        .contains(
+            "Send {\"action\": \"rotate\", \"force\": true} to the rotation endpoint. Risk: ");
 
     post("/actuator/rotation/orders", "{\"action\": \"rotate\", \"force\": true}", 200);
     assertThat(get("/actuator/rotation", 200).at("/attention")).isEmpty();

@@ -197,9 +197,7 @@ class RotationPageTests {
 
     assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
         .containsSubsequence(
-            "status attention critical",
-            "Act now.", "critical: loss",
-            "Continue.", "info: step");
+            "status attention critical", "Act now.", "critical: loss", "Continue.", "info: step");
   }
 
   @Test

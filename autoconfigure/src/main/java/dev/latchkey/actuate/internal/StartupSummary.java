@@ -96,7 +96,9 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
       append(
           text,
           "attention",
-          List.of(ProblemText.summary(open) + ": see the lines \"Requires attention\" of the logger dev.latchkey.attention"));
+          List.of(
+              ProblemText.summary(open)
+                  + ": see the lines \"Requires attention\" of the logger dev.latchkey.attention"));
     }
     append(text, "keysets", table(now.keysets(), StartupSummary::describe, users));
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));

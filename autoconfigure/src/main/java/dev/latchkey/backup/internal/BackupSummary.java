@@ -62,7 +62,8 @@ public record BackupSummary(
     keysets.forEach((name, keys) -> lines.add("Keys of %s: %s".formatted(name, text(keys))));
     lines.add("Secrets: " + (secrets.isEmpty() ? "none" : Printable.names(secrets)));
     leftOut.forEach(each -> lines.add("Left out: " + Printable.text(each.replaceAll("\\R", " "))));
-    lines.add("If your code computes the path of a secret at run time, the backup does not include that secret.");
+    lines.add(
+        "If your code computes the path of a secret at run time, the backup does not include that secret.");
     return String.join("\n", lines);
   }
 

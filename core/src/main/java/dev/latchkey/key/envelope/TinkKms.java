@@ -22,8 +22,8 @@ public final class TinkKms {
 
   /**
    * Returns key-encryption keys that use the KMS key at a URI. In the URI, {@code {owner}} and
-   * {@code {keyset}} are placeholders for the owner and the name of each keyset. An operator has to create the
-   * KMS keys. This method sends no request.
+   * {@code {keyset}} are placeholders for the owner and the name of each keyset. An operator has to
+   * create the KMS keys. This method sends no request.
    *
    * <p>Latchkey also decrypts a stored keyset that one of these KMS keys has encrypted directly,
    * without a data key, and then encrypts that keyset again with a data key.

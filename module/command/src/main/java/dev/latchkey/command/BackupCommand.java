@@ -54,7 +54,8 @@ final class BackupCommand {
       throws IOException {
     Recovery.generateKeys(privateKey, publicKey);
     console.line(
-        "Wrote %s. Keep it offline, in two places: without this private key, you cannot decrypt your backups.", privateKey);
+        "Wrote %s. Keep it offline, in two places: without this private key, you cannot decrypt your backups.",
+        privateKey);
     console.line(
         "Wrote %s. Add it to the application, and name it in latchkey.backup.public-key.",
         publicKey);

@@ -157,7 +157,8 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     }
     key.save(target);
     console.line("Wrote the master key %s to %s.", key.id(), target);
-    console.line("Save it in a password manager. If you lose it, only a backup recovers your data.");
+    console.line(
+        "Save it in a password manager. If you lose it, only a backup recovers your data.");
   }
 
   private Path outsideProject() throws IOException {

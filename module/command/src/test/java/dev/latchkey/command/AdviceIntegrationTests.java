@@ -42,7 +42,10 @@ class AdviceIntegrationTests {
 
     assertThat(applied.out())
         .startsWith("Store: Vault at " + server.uri())
-        .contains("Vault policy that the application needs with the profile prod", kv + "/data/" + name + "/prod", "compose.yaml");
+        .contains(
+            "Vault policy that the application needs with the profile prod",
+            kv + "/data/" + name + "/prod",
+            "compose.yaml");
     assertThat(Terminal.advisedBy(applied)).hasSize(2);
     for (String each : Terminal.advisedBy(applied)) {
       operator.type(each);

@@ -87,7 +87,8 @@ class MigrateProfilesIntegrationTests {
     Run applied = run(operator, "migrate", "--apply");
 
     assertThat(applied.out())
-        .contains("Vault policy that the application needs by default, and with the profile dev, and with the profile qa:")
+        .contains(
+            "Vault policy that the application needs by default, and with the profile dev, and with the profile qa:")
         .containsOnlyOnce("/imported\" {")
         .endsWith("vault policy write " + name + " -\n");
     assertThat(Terminal.advisedBy(applied)).hasSize(1);

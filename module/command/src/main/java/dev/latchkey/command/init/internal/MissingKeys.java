@@ -39,7 +39,9 @@ final class MissingKeys {
     if (lacks(resource)) {
       addPrivate(key, "the master key", file -> MasterKey.generate().save(file));
       addResource(
-          resource, "the file for your encrypted secrets, which you commit", file -> SealedFileWriter.create(file, masterKeyIn(key)));
+          resource,
+          "the file for your encrypted secrets, which you commit",
+          file -> SealedFileWriter.create(file, masterKeyIn(key)));
     }
   }
 

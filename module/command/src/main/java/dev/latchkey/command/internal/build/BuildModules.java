@@ -123,7 +123,8 @@ final class BuildModules {
         .forEach(warnings::add);
     return new Declared(
         poms.containsKey(module)
-            ? new MavenDependencies(files.maven(module), files, this::find).list(use.isApplication())
+            ? new MavenDependencies(files.maven(module), files, this::find)
+                .list(use.isApplication())
             : files
                 .gradleAround(module)
                 .map(build -> new GradleDependencies(build, warnings::add).of(module))

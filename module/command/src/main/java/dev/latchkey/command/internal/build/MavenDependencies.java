@@ -18,7 +18,8 @@ import org.w3c.dom.Element;
  *
  * @param modules finds the directory of a module by its group and artifact
  */
-record MavenDependencies(MavenBuild build, BuildFiles files, BiFunction<String, String, Optional<Path>> modules) {
+record MavenDependencies(
+    MavenBuild build, BuildFiles files, BiFunction<String, String, Optional<Path>> modules) {
 
   private static final String DECLARED = "dependencies/dependency";
 
@@ -97,7 +98,8 @@ record MavenDependencies(MavenBuild build, BuildFiles files, BiFunction<String, 
   /** The texts in a dependency, and then in its entries in {@code dependencyManagement}. */
   private Stream<String> managed(Element dependency, String path) {
     String name = text(dependency, "artifactId");
-    return Stream.concat(Stream.of(dependency), build.poms().stream().flatMap(it -> files.managed(it, name)))
+    return Stream.concat(
+            Stream.of(dependency), build.poms().stream().flatMap(it -> files.managed(it, name)))
         .filter(it -> text(it, "artifactId").equals(name))
         .filter(it -> !isForTests(it))
         .flatMap(it -> at(it, path))

@@ -121,7 +121,8 @@ final class RowProblems {
               rows.count(),
               what)
           .send(Request.reencrypt())
-          .risking("If an instance still writes plaintext, you have to re-encrypt again afterwards.");
+          .risking(
+              "If an instance still writes plaintext, you have to re-encrypt again afterwards.");
     }
     ProblemKind.Finding found =
         (SomeRows.areStrays(rows.count(), sound) ? PLAINTEXT_STRAY : PLAINTEXT_REFUSED)
