@@ -124,6 +124,15 @@ final class FailedStartupTests {
   }
 
   @Test
+  void doesNotTakeTheNamesInAJsonSecretForSecrets() {
+    Twin twin = twin(Jasypt.ABSENT, "{\"bean\":\"a\",\"down\":\"b\"}");
+
+    assertThatException().isThrownBy(() -> twin.start(Unrelated.class));
+
+    assertThat(output).contains("Application run failed").doesNotContain("******");
+  }
+
+  @Test
   void leavesAFailureWithoutASecretToSpringBoot() {
     assertThatException().isThrownBy(() -> twin(Jasypt.ABSENT, "a").start(Rejected.class));
 
@@ -164,6 +173,14 @@ final class FailedStartupTests {
     @Bean
     Integer pin(@Value("#{${app.secret}}") Map<String, String> pins) {
       return Integer.valueOf(pins.getOrDefault("acme", ""));
+    }
+  }
+
+  static class Unrelated {
+
+    @Bean
+    String client(@Value("${app.secret}") String secret) {
+      throw new IllegalStateException("The server is down");
     }
   }
 

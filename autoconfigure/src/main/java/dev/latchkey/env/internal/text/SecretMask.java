@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -81,17 +82,17 @@ public final class SecretMask {
                     it.length() < SHORTEST_PART || it.matches(WORD) ? quoted(it) : delimited(it)));
   }
 
-  /** Returns the values of a map or list in SpEL, each of which a bean may get on its own. */
+  /**
+   * Returns the values of a map or list in SpEL, each of which a bean may get on its own. Texts in
+   * double quotes count only as parts, because the names in a JSON secret are ordinary words.
+   */
   private static Stream<String> constantsIn(String secret) {
-    return CONSTANT.matcher(secret).results().map(it -> unquoted(it.group()));
-  }
-
-  /** Between quotes, SpEL doubles a quote. */
-  private static String unquoted(String constant) {
-    String first = constant.substring(0, 1);
-    return "'\"".contains(first)
-        ? constant.substring(1, constant.length() - 1).replace(first + first, first)
-        : constant;
+    return CONSTANT
+        .matcher(secret)
+        .results()
+        .map(MatchResult::group)
+        .filter(it -> !it.startsWith("\""))
+        .map(it -> it.replaceAll("^'|'$", "").replace("''", "'"));
   }
 
   private static Stream<String> shortOnesIn(String message, Stream<String> pieces) {
