@@ -35,7 +35,7 @@ record Notes(Path store, List<String> urls) {
   /** Versions differ in which pass writes a value. */
   private static final Pattern WRITTEN =
       Pattern.compile(
-          "(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\((?:together with another column|along with a blind index or another column of the row)\\))");
+          "(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\(along with a blind index or another column of the row\\))");
 
   /** Creates a database, and returns its URL. */
   static String inPostgres(String name) {

@@ -159,7 +159,8 @@ class PauseIntegrationTests extends ClubProject {
     String report = saveWithPause().out();
     long estimate =
         Long.parseLong(
-            report.replaceFirst("(?s).*club_member, roughly: (\\d+) MB for the run.*", "$1"));
+            report.replaceFirst(
+                "(?s).*club_member needs free space: about (\\d+) MB to encrypt.*", "$1"));
     long before = jdbc.queryForObject(size, Long.class);
 
     migrate();
