@@ -222,7 +222,7 @@ class SeveralApplicationsIntegrationTests {
     assertThat(report).contains("Saved to", "Warning: ../backoffice maps customer.email");
     assertThat(report.strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(250);
     for (String line : report.lines().map(String::strip).toList()) {
-      if (line.startsWith("latchkey.keysets.")) {
+      if (line.startsWith("latchkey.")) {
         build.append("backoffice", "application.properties", line + "\n");
       }
     }
