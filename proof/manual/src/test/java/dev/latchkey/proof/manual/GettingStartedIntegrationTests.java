@@ -106,7 +106,7 @@ class GettingStartedIntegrationTests {
   private static String addTo(Shop shop) throws IOException {
     String lines = Files.readString(Path.of("../../proof/release/lines/maven.md"));
     Path file = shop.home.resolve("lines");
-    Files.writeString(file, lines.replace("@latchkey@", "0.1.0-M13-g1a2b3c4d"));
+    Files.writeString(file, lines.replace("@latchkey@", "0.1.0-M14-g1a2b3c4d"));
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
     String project = shop.project.toString();
