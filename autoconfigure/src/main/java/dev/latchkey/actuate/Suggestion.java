@@ -17,7 +17,6 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
-import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Instant;
 import java.util.List;
@@ -51,8 +50,6 @@ record Suggestion(Request request, Text title, String effect, Level level) {
           Request.reencrypt(),
           "Encrypt existing rows",
           "Replaces the plaintext that is left, in the background.");
-
-  private static final int MOST = 2;
 
   private Suggestion(Request request, String title, String effect) {
     this(request, Text.valueOf(title), effect, Level.OPTIONAL);
@@ -109,7 +106,10 @@ record Suggestion(Request request, Text title, String effect, Level level) {
         .filter(each -> !(columnsAdvise && each.equals(ENCRYPT_ROWS)));
   }
 
-  /** The open tasks of a keyset. Nothing while it cannot be changed. */
+  /**
+   * Returns the open tasks of a keyset, or nothing while it cannot be changed. Scheduling a
+   * destruction is never a task, because a count proves nothing about files, tokens and dumps.
+   */
   static List<Suggestion> of(Keyset keyset, RunState state, Instant now) {
     Reencryption run = keyset.reencryption();
     boolean isRunning = state.isUnderWay() && run != null && run.problem() == null; // not waiting
@@ -120,10 +120,8 @@ record Suggestion(Request request, Text title, String effect, Level level) {
       return List.of();
     }
     Stream<Suggestion> optional =
-        Stream.of(
-                erasures(keyset, now, false).findFirst(), reencryption(keyset), destruction(keyset))
-            .flatMap(Optional::stream)
-            .limit(MOST);
+        Stream.of(erasures(keyset, now, false).findFirst(), reencryption(keyset))
+            .flatMap(Optional::stream);
     return Stream.concat(erasures(keyset, now, true), optional).toList();
   }
 
@@ -145,7 +143,7 @@ record Suggestion(Request request, Text title, String effect, Level level) {
           new Suggestion(
               Request.reencrypt(),
               "Re-encrypt",
-              "Moves all rows to the active key in the background, so that older keys can be destroyed."));
+              "Moves all rows to the active key in the background."));
     }
     return keyset.data().stream().anyMatch(it -> it.acceptsPlaintext() && !it.writesPlaintext())
             && !isReencrypted(keyset)
@@ -172,27 +170,6 @@ record Suggestion(Request request, Text title, String effect, Level level) {
                         : Text.of("Destroy %s", Text.detail("key " + key.id(), "a scheduled key")),
                     "The waiting time is over. If data still needs a key, keep that key with the action \"cancel-destroy\".",
                     compromised ? Level.NEXT : Level.OPTIONAL));
-  }
-
-  /**
-   * Suggests destroying a key that no data needs. Without a count, only the operator knows whether
-   * a key is needed.
-   */
-  private static Optional<Suggestion> destruction(Keyset keyset) {
-    return older(keyset)
-        .filter(key -> !keyset.data().isEmpty() && isUnused(key, keyset))
-        .filter(key -> !key.id().equals(keyset.next().key()))
-        .findFirst()
-        .map(
-            key ->
-                new Suggestion(
-                    Request.scheduleDestroy(key.id()),
-                    Text.of(
-                        "Schedule %s for destruction",
-                        Text.detail("key " + key.id(), "an unused key")),
-                    (key.compromised() ? CompromisedKeys.BEFORE_SCHEDULING + " " : "")
-                        + "Latchkey counts the key's rows again first. You can cancel until the key is destroyed.",
-                    Level.OPTIONAL));
   }
 
   /** A run cannot move data that is only counted, and a key that was never active has no rows. */

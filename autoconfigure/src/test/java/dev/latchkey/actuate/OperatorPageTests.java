@@ -45,7 +45,11 @@ final class OperatorPageTests {
     assertThat(page()).contains("<b>3</b>").doesNotContain("not counted", "class=\"action");
     assertThat(web.policy("destruction", "orders").getBody())
         .containsSubsequence(
-            "schedule-destroy", "After 7d", "--latchkey.action=destroy", "receipt");
+            "your own code encrypts, tokens or other applications",
+            "schedule-destroy",
+            "After 7d",
+            "--latchkey.action=destroy",
+            "receipt");
     assertThat(web.policy("destruction", "typo").getStatus()).isEqualTo(404);
     assertThat(latchkey.keyset("orders").generation()).isEqualTo(generation);
 

@@ -122,12 +122,14 @@ class RotationPageTests {
   }
 
   @Test
-  void offersToReencryptWhileARetiredKeyHasRowsAndThenToDestroyIt() {
+  void offersToReencryptWhileARetiredKeyHasRowsButNeverToDestroyIt() {
     assertThat(pageWithRetiredRows(1200))
         .contains("rows of customer.iban: <b>1,200</b>", "still accepts plaintext", "reencrypt")
         .contains("to key 1", "<b>outdated</b>")
-        .doesNotContain("done", "schedule-destroy", "Rotate now");
-    assertThat(pageWithRetiredRows(0)).contains("<b>No rows</b>", "Schedule key 1 for destruction");
+        .doesNotContain("done", "schedule-destroy", "Rotate now", "can be destroyed");
+    assertThat(pageWithRetiredRows(0))
+        .contains("<b>No rows</b>")
+        .doesNotContain("Suggested: Schedule", "schedule-destroy", "for destruction");
   }
 
   @Test

@@ -41,6 +41,9 @@ import org.springframework.core.env.PropertyResolver;
 @AccessesKeyMaterial
 final class KeysetImport {
 
+  private static final String ONCE_UNNEEDED =
+      "once every environment has imported the keys, a backup has them, and no rollback needs it";
+
   private static final Logger logger = LoggerFactory.getLogger(KeysetImport.class);
 
   private final ImportFrom from;
@@ -272,25 +275,18 @@ final class KeysetImport {
           from.property());
     }
     if (from.kind() == ImportFrom.Kind.PROPERTY) {
-      logger.info(
-          "Keyset {}: delete the imported secret once you no longer need to roll back the"
-              + " application",
-          held.name());
+      logger.info("Keyset {}: delete the imported secret {}", held.name(), ONCE_UNNEEDED);
     } else if (from.inTheClear() && from.exists(properties)) {
       logger.warn(
-          "The keys of keyset {} are still in cleartext at {}. {}",
+          "The keys of keyset {} are still in cleartext at {}. {} {}",
           held.name(),
           from,
           from.kind() == ImportFrom.Kind.CLASSPATH
-              ? "Remove it from the application's archive once every environment has imported them"
-              : !Files.isWritable(from.path())
-                  ? "Remove the file, or the volume that provides it, once you no longer need to roll back the application"
-                  : "%s: shred -u '%s'"
-                      .formatted(
-                          isForTokens(held.active().template())
-                              ? "Delete it once you no longer need to roll back the application"
-                              : "Delete it",
-                          from.path()));
+              ? "Remove the file from the application's archive"
+              : Files.isWritable(from.path())
+                  ? "Delete the file"
+                  : "Remove the file, or the volume that provides it,",
+          ONCE_UNNEEDED);
     }
   }
 

@@ -58,7 +58,7 @@ class StoredContactsIntegrationTests {
                         .asString()
                         .contains("contact.note", "ID " + ContactApplication.WITHOUT_KEY)
                         .contains("Keep the rows whose key was missing")
-                        .doesNotContain("Repair or delete"));
+                        .doesNotContain("beyond repair"));
       }
     }
   }

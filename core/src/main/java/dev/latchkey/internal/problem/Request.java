@@ -66,7 +66,8 @@ public record Request(
   public static Request scheduleDestroy(Object key) {
     return of("schedule-destroy")
         .with("key", key.toString())
-        .risking("The key stops decrypting, and a backup of your data may still need it.");
+        .risking(
+            "The key stops decrypting. Backups, data that your own code encrypts, tokens and other applications may still need it.");
   }
 
   public static Request destroy(Object key) {

@@ -1,6 +1,7 @@
 package dev.latchkey.key.document;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,12 +46,18 @@ public final class OperatorNeededException extends LatchkeyException {
     Text both = Text.of("%s; %s", Text.messageOf(this), Text.messageOf(other));
     String what = both.toString();
     List<String> all = Stream.concat(commands.stream(), other.commands.stream()).toList();
-    return both.attachTo(
+    OperatorNeededException joined =
         all.isEmpty()
             ? new OperatorNeededException(
                 what,
                 Stream.of(action(), other.action()).distinct().collect(Collectors.joining(" ")))
-            : new OperatorNeededException(what, all));
+            : new OperatorNeededException(what, all);
+    Remedy remedy = Remedy.of(joined);
+    for (String risk :
+        Stream.of(this, other).flatMap(it -> Remedy.of(it).risks().stream()).distinct().toList()) {
+      remedy = remedy.risking(risk);
+    }
+    return both.attachTo(remedy.failure(fix -> joined));
   }
 
   /** The commands for an operator, in order. */

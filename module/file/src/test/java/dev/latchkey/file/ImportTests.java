@@ -121,8 +121,9 @@ class ImportTests {
     assertThat(output)
         .contains("Keyset orders starts with the keys of file:" + file)
         .contains(
-            "The keys of keyset orders are still in cleartext at file:%1$s. Delete it: shred -u '%1$s'"
-                .formatted(file));
+            "The keys of keyset orders are still in cleartext at file:%s. Delete the file once every environment has imported the keys, a backup has them, and no rollback needs it"
+                .formatted(file))
+        .doesNotContain("shred");
 
     stored.run(
         context -> {

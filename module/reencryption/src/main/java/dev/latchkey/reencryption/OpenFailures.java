@@ -169,7 +169,7 @@ final class OpenFailures {
         listed.stream().filter(it -> it.reason().contains(MissingKeys.REASON)).count();
     String others =
         withoutKey + duplicates < listed.size()
-            ? " Repair or delete only the rows with another reason."
+            ? " Fix the cause for the rows with another reason. Of those, delete only rows that are beyond repair."
             : "";
     if (withoutKey > 0) {
       return MissingKeys.KEEP_ROWS.then(duplicates > 0 ? DUPLICATE : Text.NONE).plus(others);
@@ -190,7 +190,8 @@ final class OpenFailures {
       return Text.of(
           "Repair all rows whose text does not begin with lk:, also those that seem to decrypt. If they have another old key, give that key to the converter in the process of the action. To set a value, use a JPQL update, since saving an unchanged entity writes nothing. Then repeat the run.");
     }
-    return Text.of("%sRepair or delete these rows, then repeat the run.", more);
+    return Text.of(
+        "%sFix the cause, and repeat the run. Delete only rows that are beyond repair.", more);
   }
 
   private static String name(FailedRow row, DataProgress column) {

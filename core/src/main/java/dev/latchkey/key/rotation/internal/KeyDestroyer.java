@@ -61,8 +61,13 @@ final class KeyDestroyer {
   private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
   private List<Long> unfencedAtLastCheck = List.of();
 
-  /** An open destruction, and its reason with the details that the status cannot hold. */
-  private record Waiting(OpenDestruction status, Text reason) {}
+  /** An open destruction, with the details and risks that the status cannot hold. */
+  record Waiting(OpenDestruction status, Text reason, List<String> risks) {
+
+    Waiting(OpenDestruction status) {
+      this(status, Text.valueOf(status.reason()), List.of());
+    }
+  }
 
   KeyDestroyer(
       FollowedKeyset keyset,
@@ -102,12 +107,10 @@ final class KeyDestroyer {
     return Map.copyOf(all);
   }
 
-  /** Returns the reason of an open destruction with its details, which the status cannot hold. */
-  Text reason(long key, OpenDestruction status) {
+  /** Returns an open destruction with its details, which the status cannot hold. */
+  Waiting details(long key, OpenDestruction status) {
     Waiting waiting = open.get(key);
-    return waiting != null && waiting.status().equals(status)
-        ? waiting.reason()
-        : Text.valueOf(status.reason());
+    return waiting != null && waiting.status().equals(status) ? waiting : new Waiting(status);
   }
 
   /**
@@ -143,9 +146,7 @@ final class KeyDestroyer {
   }
 
   private static Waiting notAttempted(long key) {
-    return new Waiting(
-        new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()),
-        Text.valueOf(NOT_ATTEMPTED));
+    return new Waiting(new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()));
   }
 
   private static Remedy toContinue(long key) {
@@ -154,7 +155,8 @@ final class KeyDestroyer {
   }
 
   /** What completes an open destruction. */
-  static Remedy remedy(long key, OpenDestruction open, KeysetMetadata keys) {
+  static Remedy remedy(long key, Waiting waiting, KeysetMetadata keys) {
+    OpenDestruction open = waiting.status();
     if (open.commands().isEmpty()) {
       return open.reason().equals(NOT_ATTEMPTED)
           ? toContinue(key)
@@ -165,8 +167,7 @@ final class KeyDestroyer {
                 Text.of(
                     "Rotate the key-encryption key, which erases nothing. The destruction then continues."))
             .run(open.commands())
-        : Remedy.act(Text.NONE)
-            .run(open.commands())
+        : new Remedy(false, Text.NONE, open.commands(), List.of(), waiting.risks())
             .risking("What these commands erase cannot be recovered.");
   }
 
@@ -333,7 +334,7 @@ final class KeyDestroyer {
             String.valueOf(ex.getMessage()),
             ex.action(),
             ex instanceof OperatorNeededException operator ? operator.commands() : List.of());
-    Waiting before = open.put(key, new Waiting(waiting, Text.messageOf(ex)));
+    Waiting before = open.put(key, new Waiting(waiting, Text.messageOf(ex), Remedy.of(ex).risks()));
     if (before == null || !waiting.equals(before.status())) {
       events.destructionWaits(key, waiting);
     }

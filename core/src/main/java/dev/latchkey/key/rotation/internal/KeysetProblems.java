@@ -13,6 +13,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
+import dev.latchkey.key.rotation.internal.KeyDestroyer.Waiting;
 import dev.latchkey.key.rotation.internal.data.Databases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,21 +48,20 @@ public final class KeysetProblems {
    * @param ofData the problems that {@link KeysetStatus#dataProblems()} has as text
    */
   public static List<Problem> of(KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData) {
-    return of(
-        keyset, ofKeys, ofData, Replacement.UNHINDERED, (key, open) -> Text.valueOf(open.reason()));
+    return of(keyset, ofKeys, ofData, Replacement.UNHINDERED, (key, open) -> new Waiting(open));
   }
 
   /**
    * Lists the problems of a keyset whose rotation may have an obstacle, such as a unique index.
    *
-   * @param reasons finds the text, with its details, for the reason of an open destruction
+   * @param details finds the details of an open destruction
    */
   static List<Problem> of(
       KeysetStatus keyset,
       List<Problem> ofKeys,
       List<Problem> ofData,
       Replacement replacement,
-      BiFunction<Long, OpenDestruction, Text> reasons) {
+      BiFunction<Long, OpenDestruction, Waiting> details) {
     List<Problem> problems = new ArrayList<>();
     ofKeys.forEach(it -> problems.add(withPathsAsDetails(it, keyset.id())));
     Stream.of(
@@ -76,8 +76,7 @@ public final class KeysetProblems {
     new TreeMap<>(keyset.openDestructions())
         .forEach((key, open) -> waiting.computeIfAbsent(open, it -> new ArrayList<>()).add(key));
     waiting.forEach(
-        (open, keys) ->
-            problems.add(waiting(keys, open, reasons.apply(keys.get(0), open), keyset)));
+        (open, keys) -> problems.add(waiting(keys, details.apply(keys.get(0), open), keyset)));
     Subject subject = Subject.keyset(keyset.id().name());
     return problems.stream().map(each -> each.about(subject)).toList();
   }
@@ -222,11 +221,12 @@ public final class KeysetProblems {
                     "This KMS then refuses earlier copies of the keyset. Files of the action 'backup' still open."));
   }
 
-  private static Problem waiting(
-      List<Long> keys, OpenDestruction open, Text reason, KeysetStatus keyset) {
+  private static Problem waiting(List<Long> keys, Waiting open, KeysetStatus keyset) {
     return DESTRUCTION
-        .unlessWarnedBy(open.fix())
-        .of("the destruction of %s is waiting: %s", Text.detail(Text.keys(keys), "keys"), reason)
+        .unlessWarnedBy(open.status().fix())
+        .of(
+            "the destruction of %s is waiting: %s",
+            Text.detail(Text.keys(keys), "keys"), open.reason())
         .with(KeyDestroyer.remedy(keys.get(0), open, keyset.metadata()));
   }
 }

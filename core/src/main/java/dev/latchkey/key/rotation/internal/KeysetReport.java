@@ -84,7 +84,7 @@ record KeysetReport(
             data.rotatesInSteps() && steps.attention().isPresent(),
             data.runs().isAutomatic(),
             data.runs().state().isPaused()),
-        destroyer::reason);
+        destroyer::details);
   }
 
   /** A backup reads the store, so it does not help while the keyset is frozen. */

@@ -103,7 +103,8 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   public List<ErasureStep> stepsToEnd(KeysetId keyset) {
     return List.of(
         new ErasureStep(
-            "An operator schedules the deletion of the older KMS keys, in every Region. AWS deletes them after seven days.",
+            "An operator schedules the deletion of the older KMS keys, in every Region. AWS deletes them after seven days. "
+                + KeyDeletion.OTHER_USERS,
             List.of(
                 KeyDeletion.command(dataKeys(keyset), "OLD_KEY_ID", dataKeys(keyset).region()))));
   }

@@ -1,5 +1,6 @@
 package dev.latchkey.awskms.internal;
 
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.document.OperatorNeededException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
 
   /** What the IDs of multi-Region keys begin with. */
   private static final String MULTI_REGION = "mrk-";
+
+  static final String OTHER_USERS =
+      "First check in CloudTrail that no other application uses a KMS key that you delete, because Latchkey cannot see that.";
 
   private static final String HERE =
       " in the application's Region; its replicas in other Regions were not checked";
@@ -51,10 +55,16 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
       throw new OperatorNeededException(
           "KMS key %s is scheduled for deletion after its replicas".formatted(key), List.of());
     }
-    throw new OperatorNeededException(
+    throw needed(
         "KMS key %s must be deleted: it opens copies of documents that hold the destroyed key"
             .formatted(key),
         regions(found).map(region -> command(keys, key, region)).toList());
+  }
+
+  /** Asks an operator to run commands that delete a KMS key. */
+  static OperatorNeededException needed(String what, List<String> commands) {
+    OperatorNeededException needed = new OperatorNeededException(what, commands);
+    return Remedy.of(needed).risking(OTHER_USERS).failure(fix -> needed);
   }
 
   static String command(AwsDataKeys keys, String key, String region) {

@@ -43,8 +43,7 @@ record SigningKeyDeletion(SigningRequests requests, SigningKeyCatalog catalog) {
               .formatted(arn, found.deletionDate()),
           List.of());
     }
-    throw new OperatorNeededException(
-        "KMS key %s must be deleted".formatted(arn), List.of(command(arn)));
+    throw KeyDeletion.needed("KMS key %s must be deleted".formatted(arn), List.of(command(arn)));
   }
 
   private static Erased unverified(SigningKey key, String why, boolean onTrust) {

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
@@ -144,7 +145,14 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
     REQUESTS.clear();
 
     assertThatThrownBy(() -> elsewhere.end(ORDERS, old.keyId(), false))
-        .hasMessageContaining(" must be deleted");
+        .hasMessageContaining(" must be deleted")
+        .isInstanceOfSatisfying(
+            OperatorNeededException.class,
+            it ->
+                assertThat(Remedy.of(it.and(it)).risks())
+                    .singleElement()
+                    .asString()
+                    .contains("CloudTrail"));
 
     assertThat(((DescribeKeyRequest) REQUESTS.get(0)).keyId()).isEqualTo(old.arn());
   }

@@ -130,7 +130,7 @@ class RunActionsIntegrationTests {
     schema.execute("drop trigger disk on account");
     assertThat(act(4, "action=reencrypt keyset=index"))
         .contains("ID 1: ", "may be the original", "search for its value", "ended with failed rows")
-        .doesNotContain("Repair or delete");
+        .doesNotContain("beyond repair");
     serve(
         it ->
             it.inTransaction(

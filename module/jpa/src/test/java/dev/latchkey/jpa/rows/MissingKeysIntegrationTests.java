@@ -92,7 +92,7 @@ class MissingKeysIntegrationTests {
           application.reencrypt("customers");
 
           assertThat(counted(application))
-              .anyMatch(it -> it.contains("Repair or delete these rows"))
+              .anyMatch(it -> it.contains("Delete only rows that are beyond repair"))
               .noneMatch(it -> it.contains("Stop writes"));
         });
   }
