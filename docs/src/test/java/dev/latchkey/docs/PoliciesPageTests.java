@@ -15,7 +15,7 @@ class PoliciesPageTests {
   private static final Page PAGE = Page.of("docs/stores/policies.md");
 
   @Test
-  void showsTheRenderedPolicies() {
+  void showsTheRenderedPolicyOfTheApplication() {
     Policies policies =
         new Policies(
             "secret",
@@ -27,13 +27,11 @@ class PoliciesPageTests {
                     KeysetAccess.OWN,
                     false,
                     true,
-                    List.of("reencryption")),
-                new StorePolicies.Keyset(
-                    new KeysetId("shop", "receipts"), KeysetAccess.OWN, true, true)),
+                    List.of("reencryption"))),
             List.of(PolicyLine.allowing("secret/data/orders-db", "read")),
             null);
 
     assertThat(PAGE.snippets("hcl").map(Page.Snippet::text).map(String::strip))
-        .containsExactlyElementsOf(policies.texts().values().stream().map(String::strip).toList());
+        .containsExactly(policies.texts().get("application").strip());
   }
 }

@@ -20,7 +20,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Compares the hidden references of a serving application with the values that hide them: once,
- * after startup, and on a thread of its own.
+ * after startup, and on a thread of its own. The comparison generates no secret, and {@link
+ * ComparedSecrets} takes no lease. Equal values are logged at INFO, and all other results at WARN.
  */
 public final class HiddenLookups {
 

@@ -98,11 +98,14 @@ class PolicyCommandTests {
   void documentationShowsTheOutput() throws IOException {
     Files.writeString(
         project.resolve("src/main/resources/application.yml"),
-        "{spring.application.name: shop, latchkey.keysets.orders.template: AES256_GCM}");
-    String nextKeyset = "path \"secret/data/latchkey/shop/receipts\"";
+        """
+        spring.application.name: shop
+        latchkey.keysets.orders.template: AES256_GCM
+        spring.datasource.password: ${vault@secret/orders-db#password}
+        """);
 
     assertThat(Files.readString(Path.of("../../docs/stores/policies.md")))
-        .contains("```hcl\n" + Run.of("policy", "--project", project).out() + nextKeyset);
+        .contains("```hcl\n" + Run.of("policy", "--project", project).out() + "```");
   }
 
   @Test

@@ -14,7 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Key-encryption keys behind one of Tink's clients. Each URI counts as a key of one version. */
+/**
+ * Key-encryption keys behind one of Tink's clients. Each URI counts as a key of one version.
+ *
+ * <p>Writing a keyset takes two requests to the KMS, and reading a changed keyset takes one. Each
+ * instance also checks the key of each keyset that it owns every 55 minutes.
+ */
 public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
 
   /** The type of the KMS in the header of a wrapped keyset. */

@@ -28,6 +28,8 @@ import software.amazon.awssdk.services.kms.model.Tag;
  * Creates the signing keys of one keyset. AWS bills each key, {@code CreateKey} is not idempotent,
  * and the alias is a second request. Each attempt therefore first completes what earlier attempts
  * have left, including those of a process that crashed.
+ *
+ * <p>While an instance waits for a new key, it signs and verifies, but does not refresh the keyset.
  */
 final class SigningKeyCreation {
 
