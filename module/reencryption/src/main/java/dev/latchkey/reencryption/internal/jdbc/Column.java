@@ -7,12 +7,12 @@ import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.Dialect;
+import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,16 +65,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
   }
 
   private boolean mayBeNull(List<String> names, Connection connection) throws SQLException {
-    String query = "select %s from %s where 1 = 0".formatted(String.join(", ", names), sql.table());
-    try (PreparedStatement statement = connection.prepareStatement(query);
-        ResultSet none = statement.executeQuery()) {
-      for (int i = 1; i <= names.size(); i++) {
-        if (none.getMetaData().isNullable(i) != ResultSetMetaData.columnNoNulls) {
-          return true;
-        }
-      }
-      return false;
-    }
+    return Dialects.of(connection).mayBeNull(SqlName.of(sql.table()), names);
   }
 
   boolean hasRows(Connection connection) throws SQLException {

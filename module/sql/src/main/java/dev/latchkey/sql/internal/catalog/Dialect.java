@@ -1,7 +1,9 @@
 package dev.latchkey.sql.internal.catalog;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -71,6 +73,20 @@ public class Dialect implements Syntax {
     try (Statement query = connection.createStatement();
         ResultSet none = query.executeQuery(NO_ROWS.formatted(column, table))) {
       return ColumnShape.of(none.getMetaData(), false);
+    }
+  }
+
+  /** Returns whether any of these columns accepts null now, or is not known to refuse it. */
+  public boolean mayBeNull(SqlName table, List<String> columns) throws SQLException {
+    try (PreparedStatement query =
+            connection.prepareStatement(NO_ROWS.formatted(String.join(", ", columns), table));
+        ResultSet none = query.executeQuery()) {
+      for (int i = 1; i <= columns.size(); i++) {
+        if (none.getMetaData().isNullable(i) != ResultSetMetaData.columnNoNulls) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

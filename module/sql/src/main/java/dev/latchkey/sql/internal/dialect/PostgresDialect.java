@@ -105,6 +105,12 @@ final class PostgresDialect extends Dialect {
       where a.attrelid = to_regclass(?) and a.attname = ?
       """;
 
+  private static final String NOT_NULL =
+      """
+      select 1 from pg_attribute a join pg_type t on t.oid = a.atttypid
+      where a.attrelid = to_regclass(?) and a.attname = ?::name and (a.attnotnull or t.typnotnull)
+      """;
+
   private static final String CHECKS =
       """
       select pg_get_expr(c.conbin, c.conrelid), quote_ident(c.conname), cardinality(c.conkey) > 1,
@@ -222,6 +228,17 @@ final class PostgresDialect extends Dialect {
   @Override
   public boolean failureAbortsTransaction() {
     return true;
+  }
+
+  /** The driver's description of a result is cached for as long as the connection lasts. */
+  @Override
+  public boolean mayBeNull(SqlName table, List<String> columns) throws SQLException {
+    for (String column : columns) {
+      if (!queries.exists(NOT_NULL, table.text(), SqlName.of(column).name(PostgresDialect::fold))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A query that is denied would be written to the server's log. */
