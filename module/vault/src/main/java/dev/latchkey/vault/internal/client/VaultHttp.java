@@ -159,7 +159,8 @@ final class VaultHttp {
   /** Spring Vault keeps neither the path of a failed login, nor the number of a token's uses. */
   private ClientHttpResponse noticingLogin(
       HttpRequest request, byte[] body, ClientHttpRequestExecution execution) throws IOException {
-    loginPath = request.getURI().getRawPath();
+    // Spring Vault 4.1 encodes the slashes of a nested mount, which the server decodes.
+    loginPath = request.getURI().getRawPath().replace("%2F", "/");
     ClientHttpResponse response = execution.execute(request, body);
     if (response instanceof HttpRequests.Response whole) {
       useLimit.noticeLogin(whole.answer());

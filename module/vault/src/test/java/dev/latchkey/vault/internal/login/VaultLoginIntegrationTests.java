@@ -174,6 +174,24 @@ final class VaultLoginIntegrationTests {
   }
 
   @Test
+  void logsInWithAPasswordAtANestedMount() {
+    String path = server.newName("people") + "/eu";
+    server.post("sys/auth/" + path, Map.of("type", "userpass"));
+    server.post(
+        "auth/%s/users/shop".formatted(path),
+        Map.of("password", "password", "token_policies", policy));
+    with("authentication", "userpass");
+    with("userpass.userpass-path", path);
+    with("userpass.username", "shop");
+    with("userpass.password", "password");
+
+    assertThat(read()).isEqualTo("read");
+
+    with("userpass.password", "wrong");
+    assertThatThrownBy(this::read).hasMessageContaining("login at auth/%s/login with", path);
+  }
+
+  @Test
   void logsInWithAJwt() throws Exception {
     String path = enable("jwt");
     KeyPair keys = rsa();
