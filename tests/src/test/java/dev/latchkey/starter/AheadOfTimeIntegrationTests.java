@@ -186,6 +186,47 @@ class AheadOfTimeIntegrationTests {
         .contains("Use @Qualifier(\"orders\") on the component instead");
   }
 
+  @Test
+  void runsSlicesAndTestsInMemoryWithoutTheConfiguredServer() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout(1);
+      Path configuration =
+          Files.write(
+              directory.resolve("shop.properties"),
+              List.of(
+                  "spring.application.name=shop",
+                  "latchkey.store.type=vault",
+                  "latchkey.vault.uri=http://127.0.0.1:" + server.getLocalPort(),
+                  "latchkey.vault.token=none",
+                  "latchkey.keysets.orders.template=AES256_GCM"));
+      String location = "-Dspring.config.location=" + configuration.toUri();
+      String tests = AheadOfTimeTestClasses.class.getName();
+      String classPath = System.getProperty("java.class.path");
+      Run processed =
+          java(
+              List.of(classPath),
+              directory,
+              List.of("-Dspring.aot.processing=true", location, tests, directory.toString()));
+      assertThat(processed.exitCode).as(processed.output).isZero();
+      Path classes = Files.createDirectories(directory.resolve("classes"));
+      compile(directory.resolve("sources"), classes);
+
+      Run run =
+          java(
+              List.of(classes.toString(), directory.resolve("resources").toString(), classPath),
+              directory,
+              List.of("-Dspring.aot.enabled=true", location, tests));
+
+      assertThat(AheadOfTimeTestClasses.ALL)
+          .allSatisfy(
+              test ->
+                  assertThat(run.output)
+                      .contains(test.getSimpleName() + " passed, ahead of time: true"));
+      assertThat(run.exitCode).isZero();
+      assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(server::accept);
+    }
+  }
+
   private static Run process(Class<?> application, Path output, List<String> arguments)
       throws Exception {
     List<String> command = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.test;
 
 import dev.latchkey.autoconfigure.internal.StandaloneLookups;
 import dev.latchkey.env.internal.PropertyLookups;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,7 +26,9 @@ record LatchkeyContextCustomizer(TestEnvironment test) implements ContextCustomi
     if (memoryOnly != null) {
       memoryOnly.customize(context);
     }
-    if (test.isSlice() || (memoryOnly != null && !inheritsLatchkey(context))) {
+    // Code that is generated ahead of time registers the beans itself.
+    if (!AotDetector.useGeneratedArtifacts()
+        && (test.isSlice() || (memoryOnly != null && !inheritsLatchkey(context)))) {
       ((BeanDefinitionRegistry) context)
           .registerBeanDefinition(BEAN, new RootBeanDefinition(LatchkeySlice.class));
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -52,6 +53,9 @@ record MemoryOnly(List<String> secrets) {
   void customize(ConfigurableApplicationContext context) {
     BeanDefinitionRegistryPostProcessor check = registry -> refuseServer(context.getEnvironment());
     context.addBeanFactoryPostProcessor(check); // all properties of the test are known then
+    if (AotDetector.useGeneratedArtifacts()) {
+      return; // the generated code registers the tester
+    }
     RootBeanDefinition tester = new RootBeanDefinition();
     tester.setBeanClassName(TESTER);
     tester.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
