@@ -8,6 +8,7 @@ import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.check.internal.RequiredLibrary;
 import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.encryptcolumn.internal.SiblingColumns;
+import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.MissingProviders;
@@ -17,6 +18,7 @@ import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
+import dev.latchkey.file.internal.MissingStoreException;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Modules;
@@ -32,6 +34,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.store.internal.DatabaseConnection.MissingTableException;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
 import java.time.Clock;
@@ -198,7 +201,7 @@ final class CheckCommand implements Callable<Integer> {
       ConfigurableEnvironment environment,
       ConfiguredReferences references,
       List<ModuleChecks.Check> ofModules) {
-    try (Backend backend = project.open(environment)) {
+    try (Backend backend = open(environment, references)) {
       console.line("Store: %s", project.describeOpen(backend, environment));
       backend.startupIsOver();
       List<Connection> connections = backend.connections().all();
@@ -219,6 +222,34 @@ final class CheckCommand implements Callable<Integer> {
     }
   }
 
+  /** A fresh clone has no embedded store, and its developer needs to know what to put into one. */
+  private Backend open(ConfigurableEnvironment environment, ConfiguredReferences references) {
+    try {
+      return project.open(environment);
+    } catch (MissingStoreException ex) {
+      SecretStore secrets = SecretStore.of(environment);
+      if (secrets != SecretStore.vault) {
+        SecretSource source =
+            secrets == SecretStore.file
+                ? new AbsentStore()
+                : project.sealed(environment).open(project.advice());
+        check(references, List.of(), project.sources(environment, source));
+      }
+      throw new LatchkeyException(
+          String.valueOf(ex.getMessage()),
+          """
+          Each clone has its own embedded store. %s
+          If the store is in another directory, set latchkey.store.file.directory. To check a server, name its
+          profile with --profiles: that profile needs latchkey.vault.uri or latchkey.sealed-file.\
+          """
+              .formatted(
+                  secrets == SecretStore.file && !problems.isEmpty()
+                      ? "Store each secret that is listed above, with a value for development."
+                      : "The first startup of the application creates it."),
+          ex);
+    }
+  }
+
   private void checkKeysets(ConfigurableEnvironment environment, Backend backend) {
     List<Keyset> keysets = ConfiguredPolicies.accessIn(environment, backend.shared()).keysets();
     if (keysets.isEmpty()) {
@@ -226,7 +257,7 @@ final class CheckCommand implements Callable<Integer> {
     }
     try (KeysetLogin login =
         new KeysetLogin(project, console, project.sources(environment, backend))) {
-      boolean isReached = connect(login, backend, keysets);
+      boolean isReached = connect(login, backend, keysets, environment);
       ConfigurationCheck configuration =
           new ConfigurationCheck(
               project.directory(),
@@ -243,12 +274,24 @@ final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private boolean connect(KeysetLogin login, Backend backend, List<Keyset> keysets) {
+  private boolean connect(
+      KeysetLogin login,
+      Backend backend,
+      List<Keyset> keysets,
+      ConfigurableEnvironment environment) {
     try {
       login.connect(backend);
       return true;
     } catch (LatchkeyException ex) {
       hasDatabaseFailed = login.hasFailed();
+      StoreTable table = new StoreTable(project.build(), environment);
+      if (ex instanceof MissingTableException
+          && !table.isCreatedAtStartup()
+          && !table.isInOtherDatabase()) {
+        warnings.add(
+            "%s, so startup fails unless a migration is waiting to create it.\n         %s"
+                .formatted(ex.getMessage(), ex.action().strip()));
+      }
       List<String> names = keysets.stream().map(each -> each.id().name()).toList();
       skip(
           (names.size() == 1 ? "keyset " : "keysets ") + String.join(", ", names),

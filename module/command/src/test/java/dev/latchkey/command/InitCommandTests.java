@@ -257,6 +257,30 @@ class InitCommandTests {
   }
 
   @Test
+  void namesTheTableOfTheKeysetsUntilAMigrationCreatesIt() throws IOException {
+    assertThat(init(FIRST, 0))
+        .contains("need the table latchkey_keysets", "docs/stores/database.md#create-the-table");
+
+    project.resource("application.properties", "latchkey.store.jdbc.table=vault.shop_keys");
+    assertThat(init(FIRST, 0)).contains("need the table vault.shop_keys");
+
+    project.resource("db/migration/V1__keys.sql", "CREATE TABLE vault.shop_keys (name text);");
+    assertThat(init(FIRST, 0)).doesNotContain("need the table");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--no-server --secrets-only, a=1",
+    "--vault https://127.0.0.1:8200, a=1",
+    "--no-server, latchkey.store.jdbc.initialize-schema=always"
+  })
+  void namesNoTableThatTheUserNeedNotCreate(String options, String line) throws IOException {
+    project.resource("application-prod.properties", line);
+
+    assertThat(init(FIRST.replace("--no-server", options), 0)).doesNotContain("need the table");
+  }
+
+  @Test
   void keepsTheEmbeddedStoreOfTheProfileAndSaysSo() throws IOException {
     project.resource("application-prod.properties", "latchkey.store.type=file");
 

@@ -80,6 +80,30 @@ class KeysetsInDatabaseIntegrationTests {
   }
 
   @Test
+  void checkWarnsOfAMissingTableWithSqlThatCreatesIt() {
+    shop.variables.put("LATCHKEY_STORE_JDBC_INITIALIZESCHEMA", "embedded");
+    assertThat(shop.ok("check")).contains("No problems");
+    shop.variables.put("LATCHKEY_STORE_JDBC_TABLE", "shop_keys");
+
+    String check = shop.ok("check");
+
+    assertThat(check)
+        .contains("WARNING  Table shop_keys does not exist", "Warnings: 1")
+        .doesNotContain("No problems");
+    jdbc.execute(check.substring(check.indexOf("CREATE TABLE"), check.lastIndexOf(';')));
+    assertThat(shop.ok("check")).contains("No problems").doesNotContain("skipped");
+  }
+
+  @Test
+  void checkDoesNotWarnOfATableThatBelongsInAnotherDatabase() {
+    shop.variables.put("LATCHKEY_STORE_JDBC_INITIALIZESCHEMA", "embedded");
+    jdbc.execute("drop table latchkey_keysets");
+    shop.files.file("src/main/java/Keys.java", "class Keys { @LatchkeyDataSource Object keys; }");
+
+    assertThat(shop.ok("check")).contains("skipped  keyset").doesNotContain("WARNING");
+  }
+
+  @Test
   void checkIsIncompleteWhenTheLoginFails() {
     jdbc.execute("drop table latchkey_keysets"); // as before the first deployment
     assertThat(shop.ok("check")).contains("No problems");

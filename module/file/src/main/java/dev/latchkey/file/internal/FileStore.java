@@ -1,6 +1,5 @@
 package dev.latchkey.file.internal;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
@@ -108,17 +107,13 @@ public final class FileStore implements Connection, StoreOnDisk {
   /**
    * Opens an existing store. Creates nothing.
    *
-   * @throws dev.latchkey.LatchkeyException also if the store does not exist
+   * @throws MissingStoreException if the store does not exist
    */
   public static FileStore openExisting(
       Path directory, @Nullable Path keyFile, Host host, Clock clock) {
     Path path = host.workingDirectory().resolve(directory).normalize();
     if (!existsIn(path)) {
-      throw new LatchkeyException(
-          "There is no embedded store at %s".formatted(path),
-          "Name the directory that latchkey.store.file.directory was set to, or '.latchkey' in the"
-              + " working directory if it was not set. To use Vault, set latchkey.vault.uri."
-              + " With a master key, set latchkey.sealed-file for secrets, and latchkey.store.type=jdbc for keysets.");
+      throw new MissingStoreException(path);
     }
     return open(directory, keyFile, host, clock);
   }

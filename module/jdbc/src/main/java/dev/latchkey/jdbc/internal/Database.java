@@ -75,10 +75,7 @@ public final class Database implements dev.latchkey.store.Connection, DatabaseCo
   @Override
   public void connect(DataSource database) {
     if (missingTable(database).isPresent()) {
-      throw new LatchkeyException(
-          "Table %s does not exist in the database of spring.datasource".formatted(table),
-          "Run the migration that creates it:\n\n"
-              + statements().dialect().schema(table).indent(4));
+      throw new MissingTableException(table, statements().dialect().schema(table));
     }
   }
 

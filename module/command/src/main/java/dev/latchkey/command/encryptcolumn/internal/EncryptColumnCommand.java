@@ -147,7 +147,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           new ApplicationDatabase(project, console).openAsOperator(environment, username);
       List<String> ofStore =
           withPause && backend != null
-              ? new StoreTable(project.build(), environment, console).statements(backend, database)
+              ? new StoreTable(project.build(), environment).statements(backend, database, console)
               : List.of();
       outcome =
           follow(

@@ -9,7 +9,6 @@ import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.store.internal.DatabaseConnection;
 import dev.latchkey.store.internal.DatabaseConnection.MissingTable;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Decides whether a migration must create the table of a store in the application's database. */
-record StoreTable(Build build, ConfigurableEnvironment environment, Console console) {
+public record StoreTable(Build build, ConfigurableEnvironment environment) {
 
   /** In SQL, in a changelog of Liquibase, or by including the script that the store's jar has. */
   private static final String CREATES =
@@ -36,13 +35,12 @@ record StoreTable(Build build, ConfigurableEnvironment environment, Console cons
       Pattern.compile("(?i)(?:^|/)src/\\w*test|(?<![a-z0-9])h2(?![a-z0-9])");
 
   /** The statements; none if the table exists, or if the project already creates it. */
-  List<String> statements(OperatorStore store, DataSource database) throws IOException {
-    if (Environments.text("latchkey.store.jdbc.initialize-schema", environment)
-        .equalsIgnoreCase("always")) {
+  List<String> statements(OperatorStore store, DataSource database, Console console) {
+    if (isCreatedAtStartup()) {
       return List.of();
     }
-    MissingTable table = missing(store, database).orElse(null);
-    if (table == null || fileWith(Pattern.compile("@LatchkeyDataSource\\b")).isPresent()) {
+    MissingTable table = missing(store, database, console).orElse(null);
+    if (table == null || isInOtherDatabase()) {
       return List.of();
     }
     Optional<String> creator = creatorOf(table.name());
@@ -51,7 +49,19 @@ record StoreTable(Build build, ConfigurableEnvironment environment, Console cons
     return creator.isPresent() ? List.of() : table.statements();
   }
 
-  private Optional<MissingTable> missing(OperatorStore store, DataSource database) {
+  /** Returns whether the application creates the table itself, in any database. */
+  public boolean isCreatedAtStartup() {
+    return Environments.text("latchkey.store.jdbc.initialize-schema", environment)
+        .equalsIgnoreCase("always");
+  }
+
+  /** Returns whether the code chooses another database than that of {@code spring.datasource}. */
+  public boolean isInOtherDatabase() {
+    return fileWith(Pattern.compile("@LatchkeyDataSource\\b")).isPresent();
+  }
+
+  private Optional<MissingTable> missing(
+      OperatorStore store, DataSource database, Console console) {
     try {
       return store.call(backend -> backend.connections().all()).stream()
           .filter(DatabaseConnection.class::isInstance)
@@ -64,11 +74,12 @@ record StoreTable(Build build, ConfigurableEnvironment environment, Console cons
   }
 
   /** The name of a file that creates a table. */
-  Optional<String> creatorOf(String table) throws IOException {
-    return fileWith(Pattern.compile(CREATES.formatted(table.replaceFirst(".*\\.", ""))));
+  public Optional<String> creatorOf(String table) {
+    return fileWith(
+        Pattern.compile(CREATES.formatted(Pattern.quote(table.replaceFirst(".*\\.", "")))));
   }
 
-  private Optional<String> fileWith(Pattern text) throws IOException {
+  private Optional<String> fileWith(Pattern text) {
     Path project = build.directory();
     List<Path> directories = new ArrayList<>(List.of(project));
     directories.addAll(build.modules());

@@ -209,6 +209,7 @@ public final class InitCommand implements Callable<Integer> {
     paragraphs.addAll(next.dependencies(!secretsOnly));
     if (apply || setup.diff().isEmpty()) {
       paragraphs.addAll(next.keys());
+      next.table().ifPresent(paragraphs::add);
       paragraphs.addAll(new VaultSteps(project, profile, setup).all());
       paragraphs.add(next.last());
     } else {

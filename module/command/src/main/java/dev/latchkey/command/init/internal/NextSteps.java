@@ -1,12 +1,14 @@
 package dev.latchkey.command.init.internal;
 
 import dev.latchkey.check.internal.LibraryVersion;
+import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.build.MissingDependencies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The steps for the user after a setup. */
 record NextSteps(Project project, Profile profile, Setup setup) {
@@ -33,6 +35,25 @@ record NextSteps(Project project, Profile profile, Setup setup) {
                     "Upgrade Spring Boot from %s to 4.1 or later, which the starter requires."
                         .formatted(each)));
     return steps;
+  }
+
+  /** Names the table of the keysets, unless the project already creates it. */
+  Optional<String> table() {
+    String configured = setup.text("latchkey.store.jdbc.table");
+    String name = configured.isEmpty() ? "latchkey_keysets" : configured;
+    StoreTable table = new StoreTable(project.build(), profile.environment());
+    if (!setup.text(Profile.STORE).equalsIgnoreCase("jdbc")
+        || table.isCreatedAtStartup()
+        || table.creatorOf(name).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        """
+        The keysets need the table %s in your database. If you encrypt a column, the migration that
+        encrypt-column writes creates that table. Otherwise, add it to your own migrations before you deploy. Its SQL is
+        in Latchkey's docs/stores/database.md#create-the-table, and below dev/latchkey/jdbc in the jar of latchkey-store-jdbc.
+        """
+            .formatted(name));
   }
 
   List<String> keys() {

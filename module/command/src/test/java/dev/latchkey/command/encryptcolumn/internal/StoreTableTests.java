@@ -2,7 +2,6 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.build.Build;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ class StoreTableTests {
             .withProperty("spring.flyway.locations", "classpath:db,filesystem:../schema");
 
     assertThat(
-            new StoreTable(Build.in(project), environment, new Console())
+            new StoreTable(Build.in(project), environment)
                 .creatorOf("shop.latchkey_keysets")
                 .isPresent())
         .isEqualTo(creates);

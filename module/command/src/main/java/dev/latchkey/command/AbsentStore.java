@@ -1,0 +1,30 @@
+package dev.latchkey.command;
+
+import dev.latchkey.internal.Shell;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.IssuedCredentials;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Answers for an embedded store that does not exist yet, and therefore has no secret. */
+final class AbsentStore implements SecretSource {
+
+  @Override
+  public Optional<SecretValue> read(String path, @Nullable String version) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> howToWrite(String path, String field, boolean isFirst) {
+    return IssuedCredentials.howToGet(path)
+        .or(
+            () ->
+                Optional.of(Shell.command("Write it: `latchkey secret put %s %s`.", path, field)));
+  }
+
+  @Override
+  public String description() {
+    return "embedded store";
+  }
+}
