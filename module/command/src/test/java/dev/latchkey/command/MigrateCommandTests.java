@@ -105,7 +105,7 @@ class MigrateCommandTests {
                 5 - spring.datasource.password: ****
                   + spring.datasource.password: ${vault@secret/shop#spring.datasource.password}
             """,
-            "+ spring.datasource.url: …${vault@secret/shop#spring.datasource.url}…",
+            "+ spring.datasource.url: …${vault@secret/shop#spring.datasource.url-secret-part}…",
             "+ shop.token: ${SHOP_TOKEN:${vault@secret/shop#shop.token}}",
             "${vault@secret/shop/prod#spring.datasource.password}",
             "Nothing was changed.")
@@ -413,7 +413,7 @@ class MigrateCommandTests {
 
     Run second = migrate("--apply");
 
-    assertThat(second.out()).isEmpty();
+    assertThat(second.out()).startsWith("No secret to move.\n").doesNotContain("Wrote", "Changed");
     assertThat(migrate().out()).isEqualTo("No secret to move.\n");
     assertThat(read("application.yml")).isEqualTo(text);
   }

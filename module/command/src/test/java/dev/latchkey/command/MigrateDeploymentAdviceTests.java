@@ -167,7 +167,8 @@ class MigrateDeploymentAdviceTests {
 
     assertThat(run("migrate", "--profiles", "prod")).doesNotContain("may be secrets");
     assertThat(migrateVariables("")).doesNotContain("may be secrets");
-    assertThat(run("migrate", "--profiles", "prod")).isEqualTo("No secret to move.\n");
+    assertThat(run("migrate", "--profiles", "prod"))
+        .matches("No secret to move\\.\n\n.* this profile lacks, run:\n\n    latchkey check .*\n");
   }
 
   private String migrateVariables(String more) throws IOException {

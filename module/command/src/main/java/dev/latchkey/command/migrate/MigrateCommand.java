@@ -126,6 +126,15 @@ public final class MigrateCommand implements Callable<Integer> {
       }
     } else if (plan.modules().isEmpty()) {
       printWhyNothingMoves(plan);
+      if (apply || !project.selection().profiles().isEmpty()) {
+        nextStep =
+            "\nSecrets that were moved earlier may be in another store. To list the secrets that %s, run:\n\n    %s\n"
+                .formatted(
+                    project.selection().profiles().isEmpty()
+                        ? "the application lacks"
+                        : "this profile lacks",
+                    project.advice().command("check"));
+      }
     }
     print(
         "Environment variables supply these secrets. To move one, run its command. Then set the property to\nthe printed reference, in the configuration file that names the store. Deploy that file with the\nvariable still set. The application's log compares both only if the variable has the property's name.\nOtherwise, the stored value applies immediately, so check it first. Afterwards, remove the variable:\n",
@@ -187,7 +196,7 @@ public final class MigrateCommand implements Callable<Integer> {
         || !plan.possibleSecrets().isEmpty()
         || !plan.describeVariables().isEmpty()) {
       console.print("No secret can be moved for you.\n");
-    } else if (!apply) {
+    } else {
       console.print("No secret to move.\n");
     }
   }
@@ -254,6 +263,15 @@ public final class MigrateCommand implements Callable<Integer> {
       new Migration(store.secrets(), progress).run(plan);
     }
     warnOfOtherStores(plan, environment);
+    if (SecretStore.of(environment) == SecretStore.file && plan.movesSecrets()) {
+      console.print(
+          """
+
+          The embedded store stays on this machine, so other clones and CI do not have these secrets.
+          In another clone, the command check lists the secrets to store there.
+          To run tests without these secrets, see Latchkey's docs/reference/testing.md.
+          """);
+    }
     String step = "";
     adviseCopy(plan.neededWithoutVault(), SecretStore.of(environment));
     if (SecretStore.of(environment) == SecretStore.vault) {

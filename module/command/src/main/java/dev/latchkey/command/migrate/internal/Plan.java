@@ -286,6 +286,10 @@ public final class Plan {
     return List.copyOf(inVariables);
   }
 
+  public boolean movesSecrets() {
+    return !secrets.isEmpty();
+  }
+
   public boolean isEmpty() {
     return files.isEmpty() && secrets.isEmpty();
   }
@@ -483,7 +487,8 @@ public final class Plan {
     if (!defaults.stay()
         && rules.isSecretInVariable(setting)
         && obstacle(setting, activation).isEmpty()) {
-      inVariables.add(advice.command("secret", "put", target, field(setting, value)));
+      inVariables.add(
+          advice.command("secret", "put", target, field(setting, ValuePart.whole(value))));
       advised.add(setting);
     }
     Optional<String> encrypted = markers.ciphertext(value);
@@ -504,7 +509,7 @@ public final class Plan {
           : add(
               new Secret(
                   target,
-                  field(setting, value),
+                  field(setting, ValuePart.whole(value)),
                   jasypt.decrypt(encrypted.get(), location),
                   location));
     }
@@ -533,11 +538,11 @@ public final class Plan {
       }
       if (value.strip().equals(secret.text().strip())) {
         // a reference must not have spaces or line breaks around it
-        return add(new Secret(target, field(setting, value), value, location));
+        return add(new Secret(target, field(setting, secret), value, location));
       }
       value =
           secret.replacedBy(
-              add(new Secret(target, field(setting, value), secret.text(), location)));
+              add(new Secret(target, field(setting, secret), secret.text(), location)));
     }
     manual.add(location + ": it may contain further secrets");
     return value;
@@ -612,10 +617,15 @@ public final class Plan {
                     : Optional.empty());
   }
 
-  /** A value can have several secrets: those that were moved before count. */
-  private static String field(Setting setting, String value) {
-    int moved = value.split("\\$\\{vault@", -1).length - 1;
-    return StoreName.of(setting.name()) + (moved == 0 ? "" : "-" + (moved + 1));
+  /**
+   * Names the field of a secret. Without the suffix, people would store a whole URL in place of its
+   * password. A value can have several secrets: those that were moved before count.
+   */
+  private static String field(Setting setting, ValuePart secret) {
+    int moved = secret.value().split("\\$\\{vault@", -1).length - 1;
+    return StoreName.of(setting.name())
+        + (secret.isWhole() ? "" : "-secret-part")
+        + (moved == 0 ? "" : "-" + (moved + 1));
   }
 
   private String add(Secret secret) {

@@ -4,6 +4,7 @@ import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.Placeholders.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The part of a property's value that is a secret. */
 record ValuePart(String value, int start, int end) {
@@ -22,6 +23,19 @@ record ValuePart(String value, int start, int end) {
 
   String replacedBy(String reference) {
     return value.substring(0, start) + reference + value.substring(end);
+  }
+
+  /** Returns whether the part is all that the value resolves to, if only through defaults. */
+  boolean isWhole() {
+    return isOnlyReference(replacedBy(REFERENCE_TEXT).strip());
+  }
+
+  private static boolean isOnlyReference(String text) {
+    return text.equals(REFERENCE_TEXT)
+        || Placeholders.in(text).stream()
+            .filter(each -> text.equals("${" + each.text() + "}"))
+            .flatMap(each -> Stream.ofNullable(each.fallback()))
+            .anyMatch(each -> isOnlyReference(each.strip()));
   }
 
   /**
