@@ -21,8 +21,8 @@ import software.amazon.awssdk.services.kms.model.OriginType;
 
 /**
  * Finds the signing keys of one keyset. No list of AWS has a filter, so a search reads all aliases
- * of the account. A refresh therefore describes only the keys that it knows. An instance
- * searches at startup, every hour, and before it creates a key.
+ * of the account. A refresh therefore describes only the keys that it knows. An instance searches
+ * at startup, every hour, and before it creates a key.
  */
 final class SigningKeyCatalog {
 
