@@ -13,6 +13,7 @@ from zipfile import ZipFile
 
 FILES = [".pom", ".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json"]
 FILES_OF = {"latchkey-bom": [".pom"], "latchkey-command": [*FILES, "-exec.jar", "-bin.zip"]}
+NAMESPACES = {"http://maven.apache.org/POM/4.0.0", "http://www.w3.org/2001/XMLSchema-instance"}
 
 
 def own_dependencies(pom: Path) -> set[str]:
@@ -46,6 +47,8 @@ def file_problems(file: Path, artifact: str, published: set[str]) -> Iterator[st
     elif file.suffix == ".pom":
         if ElementTree.parse(file).find("{*}parent") is not None:
             yield "names a parent, which is not published"
+        for address in set(re.findall(r'http://[^\s"<]+', file.read_text())) - NAMESPACES:
+            yield f"contains {address}, which fails the check nohttp in a project that commits this file"
         for dependency in own_dependencies(file) - published:
             yield f"depends on {dependency}, which is not published"
     elif file.suffix == ".json":
