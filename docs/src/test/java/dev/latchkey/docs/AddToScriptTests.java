@@ -40,6 +40,7 @@ class AddToScriptTests {
       """
       #!/bin/sh
       test -f "$2" && grep -q '<latchkey.version>1' "$5" && test ! -e refuse || exit 1
+      if [ "$8" = --way-to-top ]; then cat way; exit; fi
       echo "Edited ${6#"$(pwd -P)"/} for ${7#"$(pwd -P)"/}"
       """;
 
@@ -99,6 +100,34 @@ class AddToScriptTests {
     assertThat(run(APPLY + arguments + "; echo exit $?"))
         .contains("Edited my shop for my shop/apps/web", "COPY .mvn .mvn", "external:*", "exit 0")
         .doesNotContain("<latchkey.version>", "Warning");
+  }
+
+  @Test
+  void printsItsOwnAddressForAModuleThatNeedsOne() throws IOException {
+    run("echo '<module>apps/web</module>' >'my shop/pom.xml'; touch 'my shop/apps/web/pom.xml'");
+
+    assertThat(run("echo ../.. >way; " + APPLY + "'my shop/apps/web'"))
+        .containsSubsequence(
+            "Add these lines to ",
+            "my shop/apps/web/pom.xml.",
+            "<url>file:///${project.basedir}/../../.mvn/latchkey</url>",
+            "<url>file:///${project.basedir}/../../.mvn/latchkey</url>",
+            "Docker's build context must include the folder")
+        .doesNotContain("multiModuleProjectDirectory", "to the top pom.xml");
+    assertThat(run(": >way; " + APPLY + "'my shop/apps/web'"))
+        .contains("to the top pom.xml", "<url>file:///${maven.multiModuleProjectDirectory}/.mvn");
+  }
+
+  @Test
+  void findsTheBuildOfAParentThatIsNotListed() throws IOException {
+    run(
+        """
+        cd 'my shop'; mkdir parent; touch parent/pom.xml; echo '<module>apps</module>' >pom.xml
+        echo '<relativePath>../parent/pom.xml</relativePath>' >apps/pom.xml
+        """);
+
+    assertThat(run(APPLY + "'my shop/parent' --apply"))
+        .contains("Edited my shop for my shop/parent");
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -192,7 +193,146 @@ class AddToTests {
     assertAdded(web, effective("apps/web"), true);
     assertAdded(library, effective("library"), false);
     assertThat(read("apps") + read("library")).doesNotContain("latchkey");
-    assertThat(read("apps/web")).doesNotContain(NEW, "latchkey-bom", "pluginRepositories");
+    assertThat(read("apps/web")).doesNotContain(NEW, "basedir", "pluginRepositories");
+    assertThat(output).contains("In other modules", "<version>${latchkey.version}</version>");
+  }
+
+  @Test
+  void givesASecondApplicationItsOwnBomAndLaterChangesOneVersion() throws Exception {
+    write("", pom("shop", modules("web", "batch")));
+    write("web", pom("web", parent("shop", "1")));
+    write("batch", pom("batch", parent("shop", "1")));
+    Model batch = effective("batch");
+    apply("web", OLD);
+
+    assertThat(apply("batch", OLD)).as(output).isZero();
+
+    assertAdded(batch, effective("batch"), true);
+    assertThat(read("")).doesNotContain("latchkey-bom");
+    assertOnlyTheVersionChanges("", "web", "batch");
+  }
+
+  @Test
+  void leavesTheBomInAParentThatImportsIt() throws Exception {
+    String lines = pasted(OLD).replaceFirst("(?ms)^    <dependencies>.*?^    </dependencies>", "");
+    write("", pom("shop", modules("web") + lines));
+    write("web", pom("web", parent("shop", "1")));
+
+    assertThat(apply("", OLD)).isZero();
+    assertThat(output).contains("unchanged", STARTER).doesNotContain("latchkey-bom");
+    assertThat(apply("web", OLD)).isZero();
+
+    assertThat(read("web")).contains(STARTER).doesNotContain("latchkey-bom");
+    assertOnlyTheVersionChanges("", "web");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "web"})
+  void addsTheBomToAStarterThatWasPastedWithoutIt(String named) throws Exception {
+    write("", pom("shop", modules("web")));
+    write("web", pom("web", parent("shop", "1")));
+    Model before = effective("web");
+    apply("", NEW);
+    write("web", pom("web", parent("shop", "1") + printed("dependencies")));
+
+    assertThat(apply(named, NEW)).as(output).isZero();
+
+    assertAdded(before, effective("web"), true);
+    assertThat(read("")).doesNotContain("latchkey-bom");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../parent", "../parent/pom.xml", "..\\parent"})
+  void editsAModuleWhoseParentIsNotListed(String path) throws Exception {
+    write("", pom("shop", modules("web")));
+    write("parent", pom("base", parent("shop", "1") + "<packaging>pom</packaging>" + REPOSITORIES));
+    write("web", pom("web", parent("base", "1", path)));
+    Model before = effective("web");
+
+    assertThat(apply("web", OLD)).as(output).isZero();
+
+    assertAdded(before, effective("web"), true);
+    assertThat(read("web")).doesNotContain("repositories");
+    assertOnlyTheVersionChanges("", "parent", "web");
+  }
+
+  @Test
+  void followsAnUnlistedParentInTheDirectoryAbove() throws Exception {
+    write("", pom("shop", modules("apps/web")));
+    write("apps", pom("apps", parent("shop", "1") + "<packaging>pom</packaging>"));
+    write("apps/web", pom("web", parent("apps", "1")));
+    Model before = effective("apps/web");
+
+    assertThat(apply("apps/web", NEW)).as(output).isZero();
+
+    assertAdded(before, effective("apps/web"), true);
+    assertThat(read("")).contains(NEW);
+    assertThat(read("apps")).doesNotContain("latchkey");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"web, ..", "apps/web, ../.."})
+  void givesAllLinesToAModuleThatDoesNotInheritFromTheTopPom(String module, String way)
+      throws Exception {
+    write("", pom("shop", modules("parent", module)));
+    write("parent", pom("base", "<packaging>pom</packaging>" + REPOSITORIES));
+    write(module, pom("web", parent("base", "1", way + "/parent")));
+    Model before = effective(module);
+    assertThat(apply(module, OLD, "--way-to-top")).isZero();
+    assertThat(output.lines()).containsExactly(way);
+    assertThat(read(module)).doesNotContain("latchkey");
+
+    assertThat(apply(module, OLD)).as(output).isZero();
+
+    assertThat(output).contains("in the application's directory").doesNotContain("${latchkey");
+    assertAdded(before, effective(module), true);
+    assertThat(read(module))
+        .contains("<url>file:///${project.basedir}/" + way + "/.mvn/latchkey<")
+        .doesNotContain("multiModuleProjectDirectory");
+    assertThat(read("") + read("parent")).doesNotContain("latchkey");
+    assertOnlyTheVersionChanges("", module);
+  }
+
+  @Test
+  void takesAParentWithAnotherVersionForAForeignOne() throws Exception {
+    write("", pom("shop", modules("web")));
+    write("web", pom("web", parent("shop", "0.9")));
+
+    assertThat(apply("web", NEW)).as(output).isZero();
+
+    assertThat(read("web")).contains(NEW, "${project.basedir}/../.mvn/latchkey");
+    assertThat(read("")).doesNotContain("latchkey");
+  }
+
+  @Test
+  void givesNoParentAnAddressThatItsChildrenWouldMiss() throws Exception {
+    write("", pom("shop", modules("apps")));
+    write("apps", pom("apps", parent("shop", "1") + modules("web")));
+    write("apps/web", pom("web", parent("apps", "1")));
+    Files.createDirectory(directory.resolve("apps/.mvn"));
+
+    assertThat(apply("apps", NEW)).as(output).isZero();
+    assertThat(apply("apps/web", NEW)).as(output).isZero();
+
+    assertThat(read("") + read("apps")).doesNotContain("basedir");
+    assertThat(read("apps/web")).contains("${project.basedir}/../../.mvn/latchkey");
+  }
+
+  /** The check nohttp reads every file of a project, and allows only the namespaces of XML. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "bom/pom.xml",
+        "proof/release/folder.sh",
+        "proof/release/lines/maven.md",
+        "proof/release/lines/gradle.md",
+        "proof/release/lines/latchkey.gradle"
+      })
+  void copiesNoInsecureAddressIntoAProject(String file) {
+    assertThat(Path.of("../..", file))
+        .content()
+        .doesNotContainPattern(
+            "http://(?!maven.apache.org/POM/4.0.0|www.w3.org/2001/XMLSchema-instance)");
   }
 
   @Test
@@ -202,7 +342,7 @@ class AddToTests {
     Model web = effective("web");
 
     assertThat(apply("", NEW)).isZero();
-    assertThat(output).contains("only a parent", "<artifactId>" + STARTER);
+    assertThat(output).contains("only a parent", "<artifactId>" + STARTER, "latchkey-bom");
     assertAdded(web, effective("web"), false);
 
     assertThat(apply("web", NEW)).isZero();
@@ -258,8 +398,7 @@ class AddToTests {
         Arguments.of("web", child + profile.formatted(JPA.formatted("1")), "from elsewhere"),
         Arguments.of("web", pasted + profile.formatted(JPA.formatted(OLD)), "not in the folder"),
         Arguments.of("web", pasted.replace("${latchkey.version}", "2"), "not in the folder"),
-        Arguments.of("web", "", "does not inherit"),
-        Arguments.of("web", parent("shop", "0.9"), "does not inherit"),
+        Arguments.of("web", modules("api"), "does not inherit"),
         Arguments.of("", parent("other", "1"), "No module inherits"),
         Arguments.of("web", child + "<dependencies>", "cannot be read as a POM"));
   }
@@ -323,6 +462,20 @@ class AddToTests {
     assertRefused("web", "is read-only");
   }
 
+  /** Upgrades from {@link #OLD}, with each of these modules as the named one. */
+  private void assertOnlyTheVersionChanges(String... modules) throws IOException {
+    Map<Path, String> expected = files();
+    expected.replaceAll((file, text) -> text.replace(OLD, NEW));
+    for (String module : modules) {
+      assertThat(apply(module, NEW)).as(output).isZero();
+      assertThat(files()).isEqualTo(expected);
+    }
+  }
+
+  private String printed(String section) {
+    return output.replaceFirst("(?s).*\n    (<%1$s>.*</%1$s>).*".formatted(section), "$1");
+  }
+
   private void assertRefused(String named, String reason) throws IOException {
     Map<Path, String> before = files();
 
@@ -339,17 +492,17 @@ class AddToTests {
     assertThat(version).isIn(OLD, NEW);
     assertThat(after.getRepositories().remove(0).getUrl()).endsWith("/.mvn/latchkey");
     assertThat(after.getPluginRepositories().remove(0).getUrl()).endsWith("/.mvn/latchkey");
-    assertThat(after.getDependencyManagement().getDependencies().remove(0))
-        .extracting(Dependency::getArtifactId, Dependency::getVersion, Dependency::getScope)
-        .containsExactly("latchkey-bom", version, "import");
     assertThat(after.getBuild().getPlugins().remove(0))
         .extracting(Plugin::getArtifactId, Plugin::getVersion)
         .containsExactly("latchkey-maven-plugin", version);
     List<Dependency> dependencies = after.getDependencies();
     if (hasStarter) {
+      assertThat(after.getDependencyManagement().getDependencies().remove(0))
+          .extracting(Dependency::getArtifactId, Dependency::getVersion, Dependency::getScope)
+          .containsExactly("latchkey-bom", version, "import");
       assertThat(dependencies.remove(dependencies.size() - 1).getArtifactId()).isEqualTo(STARTER);
     }
-    if (before.getDependencyManagement() == null) {
+    if (hasStarter && before.getDependencyManagement() == null) {
       assertThat(after.getDependencyManagement().getDependencies()).isEmpty();
       after.setDependencyManagement(null);
     }
@@ -370,17 +523,14 @@ class AddToTests {
     return xml.toString();
   }
 
-  private int apply(String named, String version) throws IOException {
+  private int apply(String named, String version, String... options) throws IOException {
     Path lines = Files.writeString(scratch.resolve("lines"), lines(version));
     StringWriter printed = new StringWriter();
     PrintWriter writer = new PrintWriter(printed);
+    Stream<String> paths =
+        Stream.of(lines, directory, directory.resolve(named)).map(Path::toString);
     int code =
-        AddTo.run(
-            writer,
-            writer,
-            lines.toString(),
-            directory.toString(),
-            directory.resolve(named).toString());
+        AddTo.run(writer, writer, Stream.concat(paths, Stream.of(options)).toArray(String[]::new));
     output = printed.toString();
     return code;
   }
@@ -409,6 +559,11 @@ class AddToTests {
   private static String parent(String name, String version) {
     return "<parent><groupId>org.example</groupId><artifactId>%s</artifactId><version>%s</version></parent>"
         .formatted(name, version);
+  }
+
+  private static String parent(String name, String version, String path) {
+    return parent(name, version)
+        .replace("</parent>", "<relativePath>" + path + "</relativePath></parent>");
   }
 
   private static String modules(String... names) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -34,6 +35,9 @@ public final class AddTo implements Callable<Integer> {
   @Parameters(index = "2", description = "The directory that the user has named.")
   private Path named = Path.of("");
 
+  @Option(names = "--way-to-top", description = "Only print the path for a module's own URL.")
+  private boolean wayToTop;
+
   private AddTo() {}
 
   public static void main(String... arguments) {
@@ -50,6 +54,10 @@ public final class AddTo implements Callable<Integer> {
   public Integer call() throws IOException {
     Entries entries = Entries.read(lines);
     Reactor build = Reactor.read(top, named);
+    if (wayToTop) {
+      build.wayToTop().ifPresent(way -> console.line("%s", way));
+      return 0;
+    }
     if (Versions.usesFolder(build)) {
       Versions.update(build, entries.version());
     } else {
@@ -72,9 +80,20 @@ public final class AddTo implements Callable<Integer> {
     }
     if (!entries.hasStarter(build.all())) {
       console.line(
-          "%n%s is only a parent. Add the starter to the dependencies of each application that"
-              + " inherits from it,%nor run this script again for the application's directory:%n%s",
-          build.named(), entries.starter());
+          "%n%s is only a parent. Add these lines to each application that inherits from it,"
+              + "%nor run this script again for the application's directory:%n%s",
+          build.named(), entries.ofApplication(build.lineage(build.named())));
+    }
+    boolean isShared = Reactor.first(build.top(), "properties/" + Versions.PROPERTY).isPresent();
+    console.line(
+        "%nTo try Latchkey, run `mvn latchkey:audit` in %s.%nIn a module that has the BOM, further"
+            + " dependencies of the group dev.latchkey need no version.",
+        isShared ? "your project" : "the application's directory");
+    if (build.all().size() > 1) {
+      console.line(
+          isShared
+              ? "In other modules, give them <version>${latchkey.version}</version>."
+              : "For another module that needs Latchkey, run this script with its directory.");
     }
     return 0;
   }

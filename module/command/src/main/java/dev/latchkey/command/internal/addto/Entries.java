@@ -26,6 +26,8 @@ record Entries(Element lines) {
 
   private static final String STARTER = "dependencies/dependency";
 
+  private static final String BOM = "dependencyManagement/dependencies/dependency";
+
   /** Maven's usual order, in which a new section is placed. */
   private static final List<String> SECTIONS =
       List.of(
@@ -48,14 +50,38 @@ record Entries(Element lines) {
     return entry("properties/" + Versions.PROPERTY).getTextContent();
   }
 
-  String starter() {
-    return new Layout("\n    ", "  ").format(entry(STARTER));
+  /** Returns the lines that an application needs if it inherits from these POMs. */
+  String ofApplication(List<Pom> parents) {
+    return (hasBom(parents)
+            ? Stream.of(STARTER)
+            : Stream.of("dependencyManagement", "dependencies"))
+        .map(this::entry)
+        .map(new Layout("\n    ", "  ")::format)
+        .collect(joining());
   }
 
   boolean hasStarter(List<Pom> poms) {
+    return find(poms, STARTER, STARTER).findAny().isPresent();
+  }
+
+  /** A build can also manage the starter's version itself. */
+  private boolean hasBom(List<Pom> poms) {
+    return Stream.concat(find(poms, BOM, BOM), find(poms, BOM, STARTER)).findAny().isPresent();
+  }
+
+  private Stream<Element> find(List<Pom> poms, String path, String ours) {
     return poms.stream()
-        .flatMap(pom -> at(pom.project(), STARTER))
-        .anyMatch(each -> key(each).equals(key(entry(STARTER))));
+        .flatMap(pom -> at(pom.project(), path))
+        .filter(each -> key(each).equals(key(entry(ours))));
+  }
+
+  /** Returns whether one of these POMs has the starter, and the build gives it a version. */
+  private boolean isInPlace(List<Pom> poms, Reactor build) {
+    // a parent outside of the lineage can be the build's own BOM
+    boolean isManaged =
+        hasBom(poms) || hasBom(build.all().stream().filter(Reactor::isParent).toList());
+    return find(poms, STARTER, STARTER)
+        .anyMatch(each -> isManaged || text(each, "version").isPresent());
   }
 
   /**
@@ -63,42 +89,62 @@ record Entries(Element lines) {
    */
   void addTo(Reactor build) {
     Pom named = build.named();
-    boolean isParent = Reactor.first(named, "packaging").orElse("").equals("pom");
+    boolean isParent = Reactor.isParent(named);
+    List<Pom> lineage = build.lineage(named);
     List<Pom> heirs = build.all().stream().filter(it -> build.lineage(it).contains(named)).toList();
-    if (hasStarter(isParent ? build.all() : build.lineage(named)) && Versions.areIn(build)) {
+    if (isInPlace(isParent ? build.all() : lineage, build)) {
       return;
     }
-    if (!build.lineage(named).contains(build.top())) {
+    Pom base = lineage.contains(build.top()) ? build.top() : named;
+    if (isParent && !base.equals(build.top())) {
       throw notInherited("%s does not inherit from the top POM, %s".formatted(named, build.top()));
     }
     if (isParent && heirs.size() == 1 && Reactor.first(named, "modules/module").isPresent()) {
       throw notInherited("No module inherits from " + named);
     }
-    add(build.top(), "properties/" + Versions.PROPERTY, "version " + version());
-    for (Pom pom : Stream.concat(build.lineage(named).stream(), heirs.stream()).toList()) {
-      // Maven asks a module's own repositories before those that the module inherits
-      for (String path :
-          List.of("repositories/repository", "pluginRepositories/pluginRepository")) {
-        if (pom.equals(build.top()) || Reactor.first(pom, path).isPresent()) {
-          add(
-              pom,
-              path,
-              "the folder .mvn/latchkey to <%s>".formatted(path.replaceFirst("/.*", "")));
-        }
+    List<Pom> family = Stream.concat(lineage.stream(), heirs.stream()).toList();
+    add(base, "properties/" + Versions.PROPERTY, "version " + version());
+    build.wayToTop().ifPresent(way -> from(way).addFolder(named, true));
+    for (Pom pom : base.equals(build.top()) ? family : List.<Pom>of()) {
+      addFolder(pom, pom.equals(base));
+    }
+    // Whoever depends on a module must resolve the imports of its parents, and has no folder
+    boolean needsStarter = !isParent && !hasStarter(lineage);
+    for (Pom pom : family) {
+      if ((hasStarter(List.of(pom)) || (needsStarter && pom.equals(named)))
+          && !hasBom(build.lineage(pom))) {
+        add(pom, BOM, "the BOM");
       }
     }
-    add(build.top(), "dependencyManagement/dependencies/dependency", "the BOM");
-    add(build.top(), "build/plugins/plugin", "the Maven plugin");
-    if (!isParent && !hasStarter(build.lineage(named))) {
+    add(base, "build/plugins/plugin", "the Maven plugin");
+    if (needsStarter) {
       add(named, STARTER, "the starter");
     }
+  }
+
+  /** Maven asks a module's own repositories before those that the module inherits. */
+  private void addFolder(Pom pom, boolean always) {
+    for (String path : List.of("repositories/repository", "pluginRepositories/pluginRepository")) {
+      if (always || Reactor.first(pom, path).isPresent()) {
+        add(pom, path, "the folder .mvn/latchkey to <%s>".formatted(path.replaceFirst("/.*", "")));
+      }
+    }
+  }
+
+  /** Returns these entries with the folder at a path that is relative to a module. */
+  private Entries from(String wayToTop) {
+    Element copy = (Element) lines.cloneNode(true);
+    all(copy.getElementsByTagName("url"))
+        .forEach(
+            url -> url.setTextContent("file:///${project.basedir}/" + wayToTop + "/.mvn/latchkey"));
+    return new Entries(copy);
   }
 
   private static LatchkeyException notInherited(String finding) {
     return new LatchkeyException(
         finding,
-        "Lines in the top POM would not reach your application. Paste the lines below into the"
-            + " application's own pom.xml instead.");
+        "Lines in the top POM would not reach your application. Run this script for the"
+            + " application's own directory instead.");
   }
 
   /** Adds an entry with those of its surrounding elements that the POM does not have. */

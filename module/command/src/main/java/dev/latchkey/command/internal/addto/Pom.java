@@ -24,12 +24,14 @@ final class Pom {
       Pattern.compile(
           "(?:[ \\t]|(?><!--.*?-->))*+(?=(?<break>\\r\\n?+|\\n)(?<blank>[ \\t]*[\\r\\n])?)");
 
+  private final Path path;
   private final TextFile file;
   private final Element project;
   private final List<String> changes = new ArrayList<>();
   private String text;
 
-  private Pom(TextFile file, Element project) {
+  private Pom(Path path, TextFile file, Element project) {
+    this.path = path;
     this.file = file;
     this.project = project;
     this.text = file.text();
@@ -40,12 +42,16 @@ final class Pom {
     TextFile file = TextFile.read(path.toRealPath(), path.toString());
     return PomXml.read(file)
         .filter(root -> root.getTagName().equals("project"))
-        .map(root -> new Pom(file, root))
+        .map(root -> new Pom(path, file, root))
         .orElseThrow(
             () ->
                 new LatchkeyException(
                     "%s cannot be read as a POM".formatted(file),
                     "To find the cause, run `mvn validate`. Correct the file, and run this script again."));
+  }
+
+  Path path() {
+    return path;
   }
 
   Element project() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /**
- * The POMs of a Maven build.
+ * The POMs of a Maven build: the top POM, its modules, and their parents in its directory.
  *
  * @param named the POM in the directory that the user has named
  */
@@ -25,29 +25,36 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
 
   static Reactor read(Path top, Path named) throws IOException {
     Map<Path, Pom> poms = new LinkedHashMap<>();
-    Pom first = read(pomAt(top), poms);
-    requireNoBuildAbove(first, top);
-    return new Reactor(first, read(pomAt(named), poms), List.copyOf(poms.values()));
+    Pom first = read(pomAt(top), top, poms);
+    requireNoBuildAbove(first);
+    return new Reactor(first, read(pomAt(named), top, poms), List.copyOf(poms.values()));
   }
 
-  private static Pom read(Path file, Map<Path, Pom> poms) throws IOException {
+  private static Pom read(Path file, Path top, Map<Path, Pom> poms) throws IOException {
     Pom pom = poms.get(file.toRealPath());
     if (pom == null) {
       pom = Pom.read(file);
       poms.put(file.toRealPath(), pom);
-      for (Path module : modules(pom, file)) {
-        read(module, poms);
+      for (Path module : modules(pom)) {
+        read(module, top, poms);
+      }
+      Path parent = parentFile(pom);
+      Optional<Element> name = PomXml.children(pom.project(), "parent").findFirst();
+      if (name.isPresent()
+          && !file.equals(pomAt(top))
+          && parent.startsWith(pomAt(top).getParent())
+          && Files.isRegularFile(parent)
+          && isNamedBy(name.get(), Pom.read(parent))) {
+        read(parent, top, poms);
       }
     }
     return pom;
   }
 
   /** Maven would look for the folder of Latchkey in the directory of that larger build. */
-  private static void requireNoBuildAbove(Pom top, Path directory) throws IOException {
-    String relative = first(top, "parent/relativePath").orElse("..");
-    Path parent = pomAt(directory.resolve(relative));
-    if (Files.isRegularFile(parent)
-        && modules(Pom.read(parent), parent).contains(pomAt(directory))) {
+  private static void requireNoBuildAbove(Pom top) throws IOException {
+    Path parent = parentFile(top);
+    if (Files.isRegularFile(parent) && modules(Pom.read(parent)).contains(top.path())) {
       throw new LatchkeyException(
           "%s is a module of %s, but the script has taken it for the top POM"
               .formatted(top, parent),
@@ -56,16 +63,45 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
     }
   }
 
-  private static List<Path> modules(Pom pom, Path file) {
+  private static List<Path> modules(Pom pom) {
     return Stream.of("modules/module", "profiles/profile/modules/module")
         .flatMap(path -> at(pom.project(), path))
-        .map(each -> pomAt(file.resolveSibling(each.getTextContent().strip().replace('\\', '/'))))
+        .map(each -> pomAt(pom, each.getTextContent().strip()))
         .filter(Files::isRegularFile)
         .toList();
   }
 
+  private static Path parentFile(Pom pom) {
+    return pomAt(pom, first(pom, "parent/relativePath").orElse(".."));
+  }
+
+  private static Path pomAt(Pom origin, String relative) {
+    return pomAt(origin.path().resolveSibling(relative.replace('\\', '/')));
+  }
+
   private static Path pomAt(Path path) {
-    return (Files.isDirectory(path) ? path.resolve("pom.xml") : path).normalize();
+    return (Files.isDirectory(path) ? path.resolve("pom.xml") : path).toAbsolutePath().normalize();
+  }
+
+  /**
+   * Returns the relative path from the named module to the top POM's directory, if the module needs
+   * an address of its own for the folder: it does not inherit from the top POM, or Maven takes a
+   * nearer {@code .mvn} for the root. A parent never gets one, since Maven would resolve the path
+   * from each child's directory, miss the folder, and ask public repositories.
+   */
+  Optional<String> wayToTop() {
+    Path root = top.path().resolveSibling("");
+    Path own = named.path().resolveSibling("");
+    boolean isHidden =
+        Stream.iterate(own, it -> it != null && !it.equals(root), Path::getParent)
+            .anyMatch(it -> Files.isDirectory(it.resolve(".mvn")));
+    return !isParent(named) && (isHidden || !lineage(named).contains(top))
+        ? Optional.of(own.relativize(root).toString().replace('\\', '/'))
+        : Optional.empty();
+  }
+
+  static boolean isParent(Pom pom) {
+    return first(pom, "packaging").orElse("").equals("pom");
   }
 
   /** Returns a POM and then its parents, as far as they belong to this build. */

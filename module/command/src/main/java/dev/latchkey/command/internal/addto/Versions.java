@@ -33,11 +33,6 @@ final class Versions {
         .anyMatch(Versions::isFolder);
   }
 
-  /** Returns whether any artifact of Latchkey has a version. */
-  static boolean areIn(Reactor build) {
-    return build.all().stream().flatMap(Versions::ofArtifacts).findAny().isPresent();
-  }
-
   /** Refuses a build that has Latchkey although it does not use the folder. */
   static void requireNone(Reactor build) {
     for (Pom pom : build.all()) {
