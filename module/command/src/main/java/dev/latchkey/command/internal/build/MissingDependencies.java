@@ -27,6 +27,8 @@ public final class MissingDependencies {
 
   private static final String BOM = "latchkey-bom";
 
+  private static final String VERSION = "latchkey.version";
+
   private static final Pattern EXCLUSIVE =
       Pattern.compile("(?s)exclusiveContent.*includeGroup\\w*\\W+dev\\W+latchkey");
 
@@ -89,7 +91,10 @@ public final class MissingDependencies {
           isMaven
               ? importsBom(build.files().maven(module))
               : gradle.appliesLatchkey() || build.files().text(module.resolve(file)).contains(BOM);
-      Optional<String> version = hasBom ? Optional.empty() : own;
+      boolean hasProperty =
+          isMaven && build.files().maven(module).at("properties/" + VERSION).findAny().isPresent();
+      Optional<String> version =
+          hasBom ? Optional.empty() : hasProperty ? Optional.of("${" + VERSION + "}") : own;
       steps.add(
           "Add to the dependencies in %s%s:\n\n%s"
               .formatted(

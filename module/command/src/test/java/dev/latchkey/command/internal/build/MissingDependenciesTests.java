@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,16 @@ class MissingDependenciesTests {
   void leavesNoChoiceToAPublicRepository(String file, String text, String version, String expected)
       throws IOException {
     assertThat(advice(file, text, version)).contains(version, expected);
+  }
+
+  @Test
+  void usesThePropertyOfAddToInAModuleWithoutTheBom() throws IOException {
+    String pom =
+        "<project><properties><latchkey.version>1.2.3</latchkey.version></properties></project>";
+
+    assertThat(advice("pom.xml", pom, "1.2.3"))
+        .contains("<version>${latchkey.version}</version>")
+        .doesNotContain("1.2.3");
   }
 
   private String advice(String file, String text, String version) throws IOException {
