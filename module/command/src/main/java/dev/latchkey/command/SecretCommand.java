@@ -2,10 +2,12 @@ package dev.latchkey.command;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
@@ -68,6 +70,11 @@ final class SecretCommand {
       @Parameters(paramLabel = "PATH", description = PATH) String path,
       @Parameters(paramLabel = "FIELD", arity = "1..*") List<String> fields) {
     SecretReference reference = SecretReference.parsePath(SecretReference.VAULT + "@" + path);
+    for (String field : fields) {
+      if (field.contains("=") && !isKnown(reference.at(field), project, store, console)) {
+        throw valueAsArgument(field);
+      }
+    }
     Map<String, Object> values = new LinkedHashMap<>();
     Iterator<String> typed = console.prompt(fields).iterator();
     fields.forEach(field -> values.put(field, typed.next()));
@@ -78,6 +85,35 @@ final class SecretCommand {
     for (String field : fields) {
       console.line("  ${%s}", reference.at(field));
     }
+  }
+
+  /** Returns whether a field exists, or the configuration refers to it. Creates no store. */
+  private static boolean isKnown(
+      SecretReference field, Project project, @Nullable SecretStore store, Console console) {
+    try (OperatorStore source =
+        project.open(store == null ? null : store.name(), false, console::note)) {
+      if (source
+          .secrets()
+          .readNewest(field.path())
+          .filter(it -> it.values().containsKey(field.field()))
+          .isPresent()) {
+        return true;
+      }
+    } catch (LatchkeyException ex) {
+      console.note("Could not look for a field of that name: " + ex.getMessage());
+    }
+    return ConfiguredReferences.in(project.environment()).lookups().stream()
+        .anyMatch(it -> it.withoutOptions().equals(field));
+  }
+
+  /** Before the padding of Base64, the whole argument may be a secret. */
+  private static LatchkeyException valueAsArgument(String argument) {
+    String name = argument.matches("[^=]*=+") ? "" : argument.substring(0, argument.indexOf('='));
+    return new InvalidArgumentException(
+        "The argument %s=... would become the name of a field, and names are not kept secret"
+            .formatted(name.isEmpty() ? "..." : name),
+        "Pass only the name, and type the value at the prompt, or pipe it to standard input. Nothing"
+            + " was written, but the history of your shell may now have the value.");
   }
 
   @Command(description = "Shows the fields of a secret.")

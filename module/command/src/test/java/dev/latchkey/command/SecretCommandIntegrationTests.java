@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretCommandIntegrationTests {
 
@@ -98,6 +100,42 @@ class SecretCommandIntegrationTests {
 
     assertThat(stored("db", "password")).isEqualTo(CANARY);
     assertThat(stored("db", "user")).isEqualTo("shop");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file", "vault"})
+  void putRefusesAValueAsArgumentBeforeThePrompt(String store) throws IOException {
+    for (String argument :
+        List.of("password=" + CANARY, "=" + CANARY, CANARY + "==", "a=b=" + CANARY)) {
+      Run refused =
+          typing("typed\ntyped", "secret", "put", "--store", store, path("db"), "user", argument);
+
+      assertThat(refused.code()).isEqualTo(2);
+      assertThat(refused.out() + refused.err())
+          .contains("Pass only the name")
+          .doesNotContain(CANARY);
+      assertThat(System.in.available()).isPositive();
+    }
+    assertThat(project.resolve(".latchkey")).doesNotExist();
+    assertThat(run("secret", "get", "--store", "vault", path("db")).err())
+        .contains("has no secret");
+  }
+
+  @Test
+  void putWritesAFieldWithAnEqualsSignThatExistsOrIsReferredTo() throws IOException {
+    server.post(mount + "/data/db", Map.of("data", Map.of("cn=admin", "old")));
+    Files.writeString(
+        project.resolve("application.properties"),
+        "a=${vault@%s#cn%%3Dreader}%n".formatted(path("ldap")),
+        StandardOpenOption.APPEND);
+
+    typing(CANARY, "secret", "put", "--replace", path("db"), "cn=admin");
+    typing(CANARY, "secret", "put", path("ldap"), "cn=reader");
+
+    assertThat(List.of(stored("db", "cn=admin"), stored("ldap", "cn=reader"))).containsOnly(CANARY);
+    assertThat(typing(CANARY, "secret", "put", "--store", "file", path("ldap"), "cn=reader").code())
+        .isZero();
+    assertThat(typing(CANARY, "secret", "put", path("db"), "cn=reader").code()).isEqualTo(2);
   }
 
   @Test
