@@ -2,10 +2,13 @@ package dev.latchkey.env.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.SecretProperties;
 import dev.latchkey.test.internal.RecordingSecretSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +21,7 @@ import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import tools.jackson.databind.json.JsonMapper;
@@ -118,6 +122,85 @@ class MaskingTests {
         new SecretProperties(new StandardEnvironment(), text -> false, text -> false);
 
     assertThat(secretProperties.contain(null, name, value)).isEqualTo(masked);
+  }
+
+  @Test
+  void masksTheVariableBehindALoginSecret() {
+    try (ConfigurableApplicationContext context =
+        application()
+            .with("latchkey.vault.token", "${VAULT_TOKEN}")
+            .with("app.url", "https://proxy?token=${VAULT_TOKEN}")
+            .with(
+                new SystemEnvironmentPropertySource(
+                    "test-systemEnvironment", Map.of("VAULT_TOKEN", CANARY + "-token")))
+            .run()) {
+      EnvironmentEndpoint endpoint = context.getBean(EnvironmentEndpoint.class);
+
+      assertThat(
+              json(endpoint.environment(null))
+                  + json(endpoint.environmentEntry("VAULT_TOKEN"))
+                  + json(
+                      context
+                          .getBean(ConfigurationPropertiesReportEndpoint.class)
+                          .configurationProperties()))
+          .contains("\"VAULT_TOKEN\":{\"value\":\"******\"", "\"open\":\"shown\"")
+          .doesNotContain(CANARY);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "latchkey.vault.token, ${SHORT}, 1234, true",
+    "latchkey.vault.token, ${SHORT}, port 1234, false",
+    "latchkey.vault.token, ${indirect}, Bearer twelve-chars, true",
+    "latchkey.vault.token, eleven-char, Bearer eleven-char, false",
+    "latchkey.vault.appRole.secretId, ${UNSET:${LONG}}, twelve-chars, true",
+    "LATCHKEY_KMS_PKCS11_PIN, ${SHORT}, 1234, true",
+    "latchkey.keysets.orders.import.vault.token, ${LONG}, twelve-chars, true",
+    "latchkey.vault.token, ${UNSET:}, '', false",
+    "latchkey.vault.token, ' ', ' ', false",
+    "latchkey.vault.token, ${UNSET}, shown, false",
+    "latchkey.vault.token, ${circular}, shown, false",
+    "latchkey.vault.token, ${vault@secret/db#password}, shown, false",
+    "latchkey.vault.token-file, ${LONG}, twelve-chars, false",
+    "latchkey.vault.userpass.username, ${LONG}, twelve-chars, false"
+  })
+  void masksAValueThatShowsALoginSecretWithoutLookingAnythingUp(
+      String login, String text, String value, boolean masked) {
+    StandardEnvironment environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(
+            new MapPropertySource(
+                "test",
+                Map.of(
+                    login,
+                    text,
+                    "SHORT",
+                    1234,
+                    "LONG",
+                    "twelve-chars\n",
+                    "indirect",
+                    "${LONG}",
+                    "circular",
+                    "${circular}")));
+    List<String> asked = new ArrayList<>();
+    environment
+        .getPropertySources()
+        .addLast(
+            new PropertySource<>(RawProperties.REFERENCES) {
+              @Override
+              public @Nullable Object getProperty(String name) {
+                asked.add(name);
+                return null;
+              }
+            });
+
+    assertThat(
+            new SecretProperties(environment, it -> false, it -> false)
+                .contain(null, "other", value))
+        .isEqualTo(masked);
+    assertThat(asked).noneMatch(it -> it.contains("@"));
   }
 
   private ConfigurableApplicationContext run() {

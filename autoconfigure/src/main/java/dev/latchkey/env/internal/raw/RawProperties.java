@@ -248,6 +248,16 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     return resolveIfPossible(text);
   }
 
+  /** Resolves the placeholders that name properties, and leaves all others. Never fails. */
+  String resolveWithoutLookups(String text) {
+    try {
+      return new PropertyPlaceholderHelper("${", "}", ":", '\\', true)
+          .replacePlaceholders(text, this::inspect);
+    } catch (RuntimeException ex) {
+      return text; // such as a circular placeholder, which its reader reports
+    }
+  }
+
   /** Spring reports a circular placeholder to whatever reads the property. */
   private String resolveIfPossible(String text) {
     try {

@@ -1,20 +1,26 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
+import dev.latchkey.env.internal.text.SecretTexts;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.ObjectUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Determines which properties are masked since they contain a secret: those that resolve to a
@@ -65,6 +71,7 @@ public final class SecretProperties {
     return isCredential(name)
         || value instanceof CharSequence text && isSecretText(text.toString())
         || raw instanceof ImportedPropertySource
+        || showsCredential(value, raw == null ? null : raw.getProperty(name))
         || raw != null && leadsToSecret(raw.getProperty(name))
         || isSecret(ConfigurationPropertyName.adapt(name, '.'))
         || value != null && mayHold.test(value.toString()) && isSecretInAnySpelling(name);
@@ -146,6 +153,31 @@ public final class SecretProperties {
   /** Returns whether text is a secret, or sets a credential as a command line or JSON does. */
   private boolean isSecretText(String text) {
     return LOGIN.matcher(bare(text)).find() || MasterKeyText.mayBeIn(text) || gaveOut.test(text);
+  }
+
+  /**
+   * Returns whether a property repeats a credential, as the variable behind its placeholder does.
+   *
+   * @param raw the value before jasypt decrypts it
+   */
+  private boolean showsCredential(@Nullable Object value, @Nullable Object raw) {
+    List<String> texts =
+        Stream.of(value, raw).filter(Objects::nonNull).map(it -> it.toString().strip()).toList();
+    return StreamSupport.stream(properties.spliterator(), false)
+        .flatMap(this::credentialsIn)
+        .anyMatch(secret -> texts.stream().anyMatch(text -> SecretTexts.shows(text, secret)));
+  }
+
+  /** Runs for each value of an endpoint, so a cheap test of the name comes first. */
+  private Stream<String> credentialsIn(PropertySource<?> source) {
+    return Stream.of(
+            source instanceof EnumerablePropertySource<?> all
+                ? all.getPropertyNames()
+                : new String[0])
+        .filter(name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name))
+        .flatMap(name -> Stream.ofNullable(source.getProperty(name)))
+        .map(text -> properties.resolveWithoutLookups(text.toString()).strip())
+        .filter(text -> !text.isEmpty());
   }
 
   private static boolean isCredential(String name) {

@@ -185,10 +185,12 @@ public final class SecretTexts {
    */
   public boolean areIn(String text) {
     return all.stream()
-        .anyMatch(
-            secret ->
-                secret.length() >= SHORTEST_DISTINCT
-                    && (text.equals(secret)
-                        || secret.length() >= SHORTEST_DISTINCT_WITHIN && text.contains(secret)));
+        .anyMatch(secret -> secret.length() >= SHORTEST_DISTINCT && shows(text, secret));
+  }
+
+  /** Returns whether a text is a secret, or contains one that is too long for a coincidence. */
+  public static boolean shows(String text, String secret) {
+    return text.equals(secret)
+        || (secret.length() >= SHORTEST_DISTINCT_WITHIN && text.contains(secret));
   }
 }
