@@ -112,7 +112,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
           case "destroy" -> "is destroyed";
           default -> next.action();
         },
-        text.timeWithDistance(next.at()),
+        next.at().isAfter(text.now())
+            ? text.timeWithDistance(next.at())
+            : PageRow.colored("warning", text.timeWithDistance(next.at())),
         next.blockedBy() == null ? "" : ". Blocked: " + next.blockedBy());
   }
 

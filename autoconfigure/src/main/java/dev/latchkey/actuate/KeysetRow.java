@@ -94,7 +94,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             && List.of("promote", "add-spare").contains(keyset.next().action());
     if (!at.isAfter(text.now())) {
       return PageRow.cell(
-          isBlocked ? PageRow.colored("warning", "Rotation is blocked") : "Rotation is due",
+          PageRow.colored("warning", isBlocked ? "Rotation is blocked" : "Rotation is due"),
           Markup.of("since %s", text.time(at)));
     }
     double share =

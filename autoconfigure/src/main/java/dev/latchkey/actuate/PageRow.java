@@ -26,10 +26,10 @@ final class PageRow {
             Markup.join(rows));
   }
 
-  /** Draws a row that opens to its inside. */
+  /** Draws a row that opens to its inside. Chromium would leave an hgroup out of its name. */
   static Markup of(String name, String detail, List<Markup> cells, Markup inside, boolean isOpen) {
     return Markup.of(
-        "<li><details class=\"row\"%s><summary><hgroup><h3>%s</h3><p>%s</p></hgroup>%s</summary>\n<div class=\"inside\">%s</div></details></li>\n",
+        "<li><details class=\"row\"%s><summary><div class=\"name\"><h3>%s</h3><p>%s</p></div>%s</summary>\n<div class=\"inside\">%s</div></details></li>\n",
         isOpen ? " open" : "", name, detail, Markup.join(cells), inside);
   }
 

@@ -32,6 +32,7 @@ import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -168,6 +169,11 @@ public final class RotationOperations {
             owner ->
                 DestructionProcedure.of(
                     owner.status(), owner.erasureSteps(), body -> commands.request(name, body)));
+  }
+
+  /** Returns when the active key is replaced, as the page shows it, or null if not planned. */
+  public static @Nullable Instant rotatesAt(RotationDescriptor.Keyset keyset) {
+    return KeysetRow.rotatesAt(keyset);
   }
 
   /** Returns the exception that explains why a name has no status. */

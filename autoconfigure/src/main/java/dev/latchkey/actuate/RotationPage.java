@@ -192,7 +192,9 @@ final class RotationPage {
     return Optional.of(
         Markup.of(
             "Next rotation %s: <b>%s</b>",
-            first,
+            Collections.min(planned.values()).isAfter(text.now())
+                ? first
+                : PageRow.colored("warning", first),
             names.size() > FEW
                 ? "%s and %s more".formatted(names.get(0), names.size() - 1)
                 : String.join(", ", names)));

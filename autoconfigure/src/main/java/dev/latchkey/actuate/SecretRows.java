@@ -27,7 +27,7 @@ record SecretRows(PageText text) {
             PageRow.cell("Version " + secret.version(), secret.stale() ? "stale" : ""),
             lease == null
                 ? PageRow.cell("Follows the store", Markup.of("confirmed %s", text.age(confirmed)))
-                : lease(lease),
+                : lease(lease, secret.problem() != null),
             PageRow.cell(secret.reference()),
             PageRow.state(worst, secret.problem() == null && !secret.stale())),
         Markup.of(
@@ -44,7 +44,7 @@ record SecretRows(PageText text) {
     return Markup.of("<p>%s: %s</p>", subject, Markup.each("<span class=\"step\">%s</span> ", all));
   }
 
-  private Markup lease(Lease lease) {
+  private Markup lease(Lease lease, boolean fails) {
     Instant now = text.now();
     Instant ends = lease.times().getOrDefault("ends", now);
     Instant start = lease.times().getOrDefault("renewed", lease.times().getOrDefault("taken", now));
@@ -53,11 +53,22 @@ record SecretRows(PageText text) {
         (double) Math.max(0, left.toMillis())
             / Math.max(1, Duration.between(start, ends).toMillis());
     return PageRow.cell(
-        Markup.of("%s %s", ends.isAfter(now) ? "Expires" : "Expired", text.distance(ends)),
+        end(ends, fails),
         Markup.of(
             "%s%s",
-            TimeLine.share("active", share, 0, left.isNegative() ? null : left),
-            lease.renewable() ? "unless it is renewed" : "not renewable"));
+            TimeLine.share(fails ? "halted" : "active", share, 0, left.isNegative() ? null : left),
+            !ends.isAfter(now)
+                ? "not renewed"
+                : lease.renewable() ? "unless it is renewed" : "not renewable"));
+  }
+
+  /** Draws the end of a lease or certificate, in color once it has passed or its renewal fails. */
+  private Markup end(Instant end, boolean renewalFails) {
+    if (!end.isAfter(text.now())) {
+      return PageRow.colored("critical", Markup.of("Expired %s", text.distance(end)));
+    }
+    Markup expires = Markup.of("Expires %s", text.distance(end));
+    return renewalFails ? PageRow.colored("warning", expires) : expires;
   }
 
   Markup certificate(String name, CertificateDescriptor certificate, Optional<Problem> worst) {
@@ -81,14 +92,11 @@ record SecretRows(PageText text) {
         name,
         Objects.toString(certificate.keyType(), ""),
         List.of(
-            PageRow.cell(
-                Markup.of(
-                    "%s %s",
-                    expires.isAfter(text.now()) ? "Expires" : "Expired", text.distance(expires))),
+            PageRow.cell(end(expires, !renewal.isAfter(text.now()))),
             PageRow.cell(
                 renewal.isAfter(text.now())
                     ? Markup.of("Renews %s", text.distance(renewal))
-                    : "Renewal is due"),
+                    : PageRow.colored("warning", "Renewal is due")),
             PageRow.cell(Objects.toString(certificate.subject(), "")),
             state),
         Markup.of(

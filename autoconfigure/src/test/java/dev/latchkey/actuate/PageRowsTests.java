@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -297,10 +298,64 @@ final class PageRowsTests {
             "spring.datasource.password Version 3 Read 60 minutes ago vault@secret/orders-db#password");
   }
 
+  @Test
+  void colorsARotationOnlyOnceItIsDue() {
+    add(KeyState.ACTIVE, null);
+    assertThat(page(Map.of("orders", keyset()))).doesNotContain("class=\"warning\"");
+
+    next = new Next("promote", "9", inDays(-1), null);
+    assertThat(page(Map.of("orders", keyset())))
+        .contains(
+            "warning\">Rotation is due",
+            "warning\">is due",
+            "becomes active, <span class=\"warning");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, false, <span>Expires",
+    "2, true, <span class=\"warning\">Expires",
+    "-2, true, <span class=\"critical\">Expired"
+  })
+  void colorsAnEndThatHasPassedOrWhoseRenewalFails(int days, boolean fails, String expected) {
+    SecretRows rows = new SecretRows(TEXT);
+    SecretDescriptor.Lease lease =
+        new SecretDescriptor.Lease("id", true, Map.of("ends", inDays(days)), "30s", 0);
+    SecretDescriptor secret =
+        new SecretDescriptor(
+            "vault@db/creds/a", "lease", 1, Map.of(), null, false, lease, fails ? "sealed" : null);
+    CertificateDescriptor certificate =
+        new CertificateDescriptor(
+            "CN=a",
+            "1a",
+            "ec-256",
+            "pki",
+            inDays(days),
+            inDays(fails ? -3 : 1),
+            List.of(),
+            NOW,
+            List.of());
+
+    assertThat(rows.secret("db", secret, Optional.empty()).text()).contains(expected);
+    assertThat(rows.certificate("web", certificate, Optional.empty()).text())
+        .contains(expected, fails ? "warning\">Renewal is due" : "<span>Renews");
+  }
+
+  /** Chromium leaves an hgroup out of the accessible name of a summary. */
+  @Test
+  void beginsTheSummaryOfARowWithItsNameInAPlainElement() {
+    add(KeyState.ACTIVE, null);
+
+    assertThat(page(Map.of("orders", keyset())))
+        .contains("<summary><div class=\"name\"><h3>orders")
+        .doesNotContain("hgroup");
+  }
+
   private String closedRow() {
     String page = page(Map.of("orders", keyset()));
     return words(
-        page.substring(page.indexOf("<summary><hgroup>"), page.indexOf("<div class=\"inside")));
+        page.substring(
+            page.indexOf("<summary><div class=\"name\">"), page.indexOf("<div class=\"inside")));
   }
 
   private static String words(String html) {

@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
+import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.Groups;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.TimeText;
@@ -111,21 +112,28 @@ record KeyTable(Instant now) {
       return key.keptBy();
     }
     Next next = keyset.next();
-    Instant at = next.at();
     boolean isOwnStep =
         (next.key() == null || next.action().equals("promote"))
             ? isActive
             : key.id().equals(next.key());
-    if (at != null && isOwnStep) {
+    if (next.at() != null && isOwnStep) {
       String overdue =
           next.blockedBy() == null ? byInstance(key, keyset) : "once its step is allowed";
-      return step(next.action()) + " " + (at.isAfter(now) ? TimeText.distance(at, now) : overdue);
+      return step(next.action()) + " " + when(next.at(), overdue);
+    }
+    Instant rotation = isActive ? RotationOperations.rotatesAt(keyset) : null;
+    if (rotation != null) {
+      return step("promote") + " " + when(rotation, byInstance(key, keyset));
     }
     Instant from = key.destroyableFrom();
     if (from != null) {
-      return "can be destroyed " + (from.isAfter(now) ? TimeText.distance(from, now) : "now");
+      return "can be destroyed " + when(from, "now");
     }
     return isActive && keyset.policy().period().equals("never") ? "replaced only on request" : "";
+  }
+
+  private String when(Instant time, String overdue) {
+    return time.isAfter(now) ? TimeText.distance(time, now) : overdue;
   }
 
   /** Most actions count no rows, so they cannot know whether a retired key ends. */

@@ -17,6 +17,32 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 final class KeyTableTests {
 
   @Test
+  void showsTheNextRotationAlthoughTheStepOfARetiredKeyComesFirst() {
+    new ApplicationContextRunner()
+        .withUserConfiguration(Shop.Latchkey.class)
+        .withPropertyValues(
+            "latchkey.store.type=memory",
+            "latchkey.keysets.orders.template=AES256_GCM",
+            "latchkey.keysets.orders.rotation.decrypt-for=30d")
+        .run(
+            context -> {
+              context
+                  .getBean(RotationService.class)
+                  .find("orders")
+                  .orElseThrow()
+                  .perform(KeyAction.ROTATE, null, true, "test");
+
+              assertThat(
+                      new KeyTable(context.getBean(ApplicationTime.class).clock().instant())
+                          .lines(context.getBean(RotationOperations.class).status(null).keysets()))
+                  .anyMatch(it -> it.matches(".* active .* replaced in 90 days"))
+                  .anyMatch(it -> it.matches(".* retired .* disabled in 30 days"))
+                  .filteredOn(it -> it.contains("replaced"))
+                  .hasSize(1);
+            });
+  }
+
+  @Test
   void showsSinceWhenEachKeyHasHadItsState() {
     new ApplicationContextRunner()
         .withUserConfiguration(Shop.Latchkey.class)

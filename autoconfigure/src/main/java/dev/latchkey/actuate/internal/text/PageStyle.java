@@ -26,7 +26,7 @@ public final class PageStyle {
       header, .facts { display: flex; flex-wrap: wrap; gap: .25rem 1rem; align-items: center; }
       header p { margin: 0; } header .soft { margin-left: auto; }
       .facts { column-gap: 2rem; margin-top: .6rem; } .facts b { color: var(--text); }
-      .soft, small, hgroup p { color: var(--soft); font-size: .8125rem; }
+      .soft, small, .name p { color: var(--soft); font-size: .8125rem; }
       .ok, .active { color: var(--good); } .critical, .compromised { color: var(--bad); }
       .warning, .destroy-scheduled, .halted, .plaintext { color: var(--warn); }
       .info, .next, .pending { color: var(--wait); } .disabled, .destroyed, .tag.retired { color: var(--soft); } .retired { color: var(--old); }
@@ -56,7 +56,7 @@ public final class PageStyle {
       .row > summary::before { content: ""; position: absolute; top: .9rem; left: .75rem; width: .4rem; height: .4rem;
         border: solid var(--soft); border-width: 0 2px 2px 0; rotate: -45deg; }
       .row[open] > summary::before { rotate: 45deg; }
-      hgroup p { margin: 0; } small { display: block; } .wide { grid-column: span 3; } .line > :nth-child(4) { grid-column: span 2; }
+      .name p { margin: 0; } small { display: block; } .wide { grid-column: span 3; } .line > :nth-child(4) { grid-column: span 2; }
       .state::before { content: ""; display: inline-block; margin-right: .4rem; border: .3rem solid; border-radius: 50%; }
       .inside { padding: .2rem .9rem .6rem 2rem; border-top: 1px solid var(--line); }
       .key, .column { display: grid; grid-template-columns: minmax(13rem, 1fr) 3fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
@@ -78,8 +78,8 @@ public final class PageStyle {
         .line > h3 { grid-column: span 2; } }
       @media (max-width: 45rem) { .key, .column { grid-template-columns: 1fr; } .inside { padding-left: .9rem; }
         .line, .row > summary { display: flex; flex-direction: column; gap: .1rem; }
-        hgroup *, summary small { display: inline-block; margin-right: .4rem; } .facts { gap: 0 1rem; }
-        hgroup { order: -2; } .row > summary > :last-child { order: -1; } small svg + time { display: none; } }
+        .name *, summary small { display: inline-block; margin-right: .4rem; } .facts { gap: 0 1rem; }
+        .name { order: -2; } .row > summary > :last-child { order: -1; } small svg + time { display: none; } }
       """;
 
   public static final String POLICY =
