@@ -1,7 +1,10 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
@@ -31,7 +34,8 @@ final class PinnedProblems {
               List<String> properties = propertiesOf(path, lookups.get());
               if (properties.isEmpty()
                   || !properties.stream().allMatch(ONLY_AT_STARTUP.asMatchPredicate())) {
-                problems.add(expiring(path, properties, reason));
+                Problem problem = expiring(path, properties, reason);
+                problems.add(source.outage(path).map(it -> during(it, problem)).orElse(problem));
               }
             });
     return problems;
@@ -44,6 +48,14 @@ final class PinnedProblems {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** A restart helps only once the store is available again. */
+  private static Problem during(Outage outage, Problem expiring) {
+    Text remedy =
+        Text.of(
+            "Make sure that its store is available, since a new instance cannot start without it. If the lease has expired by then, restart the application. A rotating secret needs no restart.");
+    return new Problem(null, expiring.kind(), expiring.finding(), Remedy.act(remedy), outage);
   }
 
   private static Problem expiring(SecretReference path, List<String> properties, String reason) {

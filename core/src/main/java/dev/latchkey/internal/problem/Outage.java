@@ -4,14 +4,20 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Causes;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store, KMS or source that cannot be used for now. Problems with the same outage are listed as
  * one.
  *
  * @param text names the server and the reason
+ * @param expiry the end of what could not be renewed because of it, or null
  */
-public record Outage(String text) {
+public record Outage(String text, @Nullable Expiry expiry) {
+
+  public Outage(String text) {
+    this(text, null);
+  }
 
   /** The server responds, but not as it should, or it is unknown whether it responds. */
   public static Outage unavailable(Object server, String reason) {
@@ -24,7 +30,7 @@ public record Outage(String text) {
   }
 
   /** The outage behind a failure. Unless it names an attempt, its message is the outage. */
-  static Optional<Outage> of(LatchkeyException failure) {
+  public static Optional<Outage> of(LatchkeyException failure) {
     return Causes.of(failure)
         .flatMap(each -> Attachment.find(Outage.class, each).stream())
         .findFirst()

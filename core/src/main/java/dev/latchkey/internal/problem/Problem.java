@@ -62,6 +62,13 @@ public record Problem(
     return new Problem(subject, kind, finding, remedy, outage, inLog);
   }
 
+  /** Returns this failed renewal with its deadline, which the remedy of an outage names. */
+  public Problem ending(Expiry expiry) {
+    return outage == null
+        ? this
+        : new Problem(subject, kind, finding, remedy, new Outage(outage.text(), expiry), inLog);
+  }
+
   public Severity severity() {
     return kind.severity();
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.problem.Expiry;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.secret.RotatingSecret;
@@ -176,7 +177,34 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
   }
 
   List<Problem> problems() {
-    return SecretProblems.of(name(), loginProblem(), events.problem(), isStale());
+    Problem failure = events.problem();
+    Expiry expiry = expiry().orElse(null);
+    return SecretProblems.of(
+        name(),
+        loginProblem(),
+        failure == null || expiry == null ? failure : failure.ending(expiry),
+        isStale());
+  }
+
+  private Optional<Expiry> expiry() {
+    return leases
+        .term()
+        .map(
+            it ->
+                new Expiry(
+                    "The lease of secret " + name(), it.endsAt(), it.isOver(clock.instant())));
+  }
+
+  /** After its lease, a server must reject a user, and neither the role nor a grant is at fault. */
+  private Problem unlessExpired(Problem rejection) {
+    return expiry()
+        .filter(Expiry::hasPassed)
+        .map(
+            it ->
+                SecretProblems.REJECTED
+                    .of("its lease expired at %s, so %s", it.at(), rejection.finding())
+                    .with(Expiry.remedy(events.problem())))
+        .orElse(rejection);
   }
 
   Optional<Problem> lastRejections() {
@@ -191,6 +219,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
     return logins
         .problem(definition, current.kind())
         .or(() -> privileges.problem(definition.reference(), current))
+        .map(this::unlessExpired)
         .orElse(null);
   }
 

@@ -8,6 +8,8 @@ import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Expiry;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretSource;
 import java.security.SecureRandom;
@@ -27,7 +29,7 @@ final class PinnedLease implements Followed {
   private final Pacing pacing = new Pacing(new SecureRandom());
   private final Following following;
   private volatile @Nullable String end;
-  private volatile @Nullable String outage;
+  private volatile @Nullable StoreUnavailableException outage;
 
   /** Starts to follow a lease that was requested at {@code takenAt}. */
   static PinnedLease follow(
@@ -65,14 +67,13 @@ final class PinnedLease implements Followed {
       pacing.succeeded();
       outage = null;
     } catch (StoreUnavailableException ex) {
+      outage = ex;
       if (!term.isOver(now)) {
-        outage =
-            "expires at %s unless its store is available by then"
-                .formatted(TimeText.of(term.endsAt()));
         return new Step(pacing.backoff(term.longestBackoff()), false);
       }
       return expires("expired while the store was unavailable");
     } catch (LatchkeyException ex) {
+      outage = null;
       return expires("cannot be renewed: " + ex.getMessage());
     }
     LeaseTerm renewed = leases.term().orElseThrow();
@@ -103,7 +104,15 @@ final class PinnedLease implements Followed {
 
   /** How the lease expires, once that is near or certain. */
   Optional<String> ending() {
-    return Optional.ofNullable(end != null ? end : outage)
+    return Optional.ofNullable(end)
+        .or(
+            () ->
+                outage()
+                    .map(Outage::expiry)
+                    .map(
+                        it ->
+                            "expires at %s unless its store is available by then"
+                                .formatted(TimeText.of(it.at()))))
         .or(
             () ->
                 leases
@@ -111,6 +120,17 @@ final class PinnedLease implements Followed {
                     .filter(term -> term.capped() && term.isDue(clock.instant()))
                     .map(term -> "expires at " + TimeText.of(term.endsAt())))
         .map("its lease "::concat);
+  }
+
+  /** Returns the outage that made the last renewal fail, with the end of the lease. */
+  Optional<Outage> outage() {
+    LeaseTerm term = leases.term().orElse(null);
+    StoreUnavailableException failure = outage;
+    if (term == null || failure == null) {
+      return Optional.empty();
+    }
+    Expiry expiry = new Expiry("The lease of " + path, term.endsAt(), term.isOver(clock.instant()));
+    return Outage.of(failure).map(it -> new Outage(it.text(), expiry));
   }
 
   CompletableFuture<@Nullable Void> close() {

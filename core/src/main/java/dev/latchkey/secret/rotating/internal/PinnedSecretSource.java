@@ -5,6 +5,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   private final Purpose purpose;
   private final List<PinnedLease> leases = new ArrayList<>();
   private final Map<String, Supplier<Optional<String>>> endings = new ConcurrentSkipListMap<>();
+  private final Map<String, PinnedLease> newest = new ConcurrentHashMap<>();
   private boolean closed;
 
   public PinnedSecretSource(SecretSource source, Followers followers, Clock clock) {
@@ -93,6 +96,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
     warn(path, "leased credentials (%ss)".formatted(lease.duration().toSeconds()));
     PinnedLease pinned = PinnedLease.follow(path, lease, at, source, followers, clock);
     endings.put(path, pinned::ending);
+    newest.put(path, pinned);
     boolean isLate;
     synchronized (leases) {
       isLate = closed;
@@ -123,6 +127,11 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
                 .ifPresent(
                     how -> found.put(new SecretReference(prefix(), path, null, null, null), how)));
     return found;
+  }
+
+  /** Returns the outage that made the last renewal of a path's lease fail. */
+  public Optional<Outage> outage(SecretReference path) {
+    return Optional.ofNullable(newest.get(path.path())).flatMap(PinnedLease::outage);
   }
 
   /** It matters only while something depends on the source. */

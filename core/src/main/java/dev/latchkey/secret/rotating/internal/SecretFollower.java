@@ -337,6 +337,9 @@ final class SecretFollower implements Followed {
     held = next;
     live.publish(
         numbered(next).withReadAt(at), at, !leaseExpired, next.proved() ? confirmation(at) : null);
+    if (leaseExpired) {
+      live.logins().clear(); // they say nothing about the new user
+    }
   }
 
   private SecretValue numbered(SecretValue next) {

@@ -135,11 +135,13 @@ class PinnedSecretSourceTests {
     source.isCutOff();
     lease.step();
     assertThat(lease.ending().orElseThrow()).contains("expires at 1 Jan 2026 00:01 UTC unless");
+    assertThat(lease.outage().orElseThrow().expiry().at()).isEqualTo(START.plusSeconds(60));
 
     source.isBack();
     lease.step();
 
     assertThat(lease.ending()).isEmpty();
+    assertThat(lease.outage()).isEmpty();
   }
 
   @Test

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.test.MutableClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -95,6 +99,51 @@ class RejectedLoginsTests {
 
     rejectForSeconds(60);
     assertThat(leases()).isEqualTo(5);
+  }
+
+  @Test
+  void blamesTheOutageInsteadOfTheRoleOnceTheLeaseHasExpired() {
+    open(Kind.LEASE);
+    ProblemList problems = new ProblemList(List.<ProblemSource>of(follower::problems));
+    source.isCutOff();
+    rejectForSeconds(3);
+    assertThat(problems.current())
+        .map(Problem::asText)
+        .satisfiesExactly(
+            it -> assertThat(it).contains("Check that the role").doesNotContain("expired"),
+            it ->
+                assertThat(it)
+                    .contains(
+                        "The lease of secret db expires at 1 Jan 2026 08:00 UTC",
+                        "restarts should wait"));
+
+    clock.advance(Duration.ofHours(8));
+    rejectForSeconds(3);
+    assertThat(problems.current())
+        .map(Problem::asText)
+        .satisfiesExactly(
+            it ->
+                assertThat(it)
+                    .contains("its lease expired at 1 Jan 2026 08:00 UTC", POOL, "store is down")
+                    .doesNotContain("role"),
+            it ->
+                assertThat(it).contains("The lease of secret db expired at 1 Jan 2026 08:00 UTC"));
+
+    source.isBack();
+    follower.step();
+    assertThat(problems.current()).isEmpty();
+  }
+
+  @Test
+  void doesNotAskForGrantsOnceTheLeaseHasExpired() {
+    open(Kind.LEASE);
+    clock.advance(Duration.ofHours(9));
+
+    secret.lacksPrivileges(secret.current());
+
+    assertThat(follower.status().problem())
+        .contains("its lease expired at")
+        .doesNotContain("Grant");
   }
 
   @Test

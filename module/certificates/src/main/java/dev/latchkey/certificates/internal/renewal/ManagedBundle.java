@@ -8,6 +8,7 @@ import dev.latchkey.certificates.CertificateEvent.TrustRefreshFailed;
 import dev.latchkey.certificates.internal.bundle.LiveBundle;
 import dev.latchkey.certificates.internal.issuing.Identity;
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.internal.problem.Expiry;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import java.security.cert.X509Certificate;
@@ -181,15 +182,22 @@ final class ManagedBundle {
 
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
-    if (renewal != null && renewal.hasExpired()) {
-      problems.add(
-          CERTIFICATE_REJECTED
-              .of("expired at %s, and peers reject it", renewal.identity().notAfter())
-              .act("Remove the cause of its failed renewal. Latchkey retries every few seconds."));
+    if (renewal != null) {
+      Expiry expiry =
+          new Expiry("Certificate " + name, renewal.identity().notAfter(), renewal.hasExpired());
+      LatchkeyException cause = renewal.problem();
+      Problem failure =
+          cause == null ? null : RENEWAL_FAILED.of("renewal failed").because(cause).ending(expiry);
+      if (expiry.hasPassed()) {
+        problems.add(
+            CERTIFICATE_REJECTED
+                .of("expired at %s, and peers reject it", expiry.at())
+                .with(Expiry.remedy(failure)));
+      }
+      if (failure != null) {
+        problems.add(failure);
+      }
     }
-    Optional.ofNullable(renewal)
-        .map(Renewal::problem)
-        .ifPresent(each -> problems.add(RENEWAL_FAILED.of("renewal failed").because(each)));
     if (renewal != null && renewal.isOrphan()) {
       problems.add(
           CERTIFICATE_REJECTED

@@ -14,17 +14,23 @@ import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
 import dev.latchkey.certificates.internal.issuing.Identity;
 import dev.latchkey.certificates.internal.issuing.KeyType;
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.test.MutableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.ssl.SslOptions;
 
 /** The schedule, on a clock that the test moves by the delays that each step asks for. */
 class RenewalTests {
@@ -124,6 +130,35 @@ class RenewalTests {
     assertThat(events)
         .hasExactlyElementsOfTypes(
             CertificateRenewalFailed.class, CertificateExpired.class, CertificateRenewed.class);
+  }
+
+  @Test
+  void tellsWhenAnOutageEndsTheCertificate() {
+    Renewal renewal = open(Duration.ofHours(1));
+    Identity first = renewal.identity();
+    ManagedBundle bundle =
+        new ManagedBundle(
+            new CertificateDefinition("web", null, Map.of(), List.of(), SslOptions.NONE),
+            List.of(issuers),
+            renewal,
+            events::add);
+    ProblemList problems = new ProblemList(List.<ProblemSource>of(bundle::problems));
+    String end = TimeText.of(first.notAfter());
+    authority.down = true;
+
+    stepUntil(renewal, first.lastTenth());
+    assertThat(problems.current())
+        .singleElement()
+        .extracting(Problem::text)
+        .asString()
+        .contains("Certificate web expires at " + end, "restarts should wait");
+
+    stepUntil(renewal, first.expiresAt().plusSeconds(9));
+    assertThat(problems.current())
+        .map(Problem::text)
+        .satisfiesExactly(
+            it -> assertThat(it).contains("expired at " + end, "during an outage: It is sealed"),
+            it -> assertThat(it).contains("Certificate web expired at " + end));
   }
 
   @Test
