@@ -1,0 +1,12 @@
+path "secret/metadata/latchkey/shop/orders" { capabilities = ["read"] }
+path "secret/destroy/latchkey/shop/orders" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.orders" { capabilities = ["read", "update"] }
+path "transit/keys/latchkey.shop.orders/rotate" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.orders/config" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.orders/trim" { capabilities = ["update"] }
+path "secret/metadata/latchkey/shop/receipts" { capabilities = ["read"] }
+path "secret/destroy/latchkey/shop/receipts" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.receipts" { capabilities = ["read", "update"] }
+path "transit/keys/latchkey.shop.receipts/rotate" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.receipts/config" { capabilities = ["update"] }
+path "transit/keys/latchkey.shop.receipts/trim" { capabilities = ["update"] }
