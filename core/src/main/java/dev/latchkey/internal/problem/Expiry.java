@@ -18,7 +18,7 @@ public record Expiry(String what, Instant at, boolean hasPassed) {
         outage == null
             ? Text.of("Remove the cause of its failed renewal. Latchkey keeps retrying.")
             : Text.of(
-                "Its renewal failed during an outage: %s. Once that is resolved, Latchkey replaces it without a restart.",
+                "Resolve the outage that prevents its renewal: %s. Latchkey then replaces it without a restart.",
                 outage.text()));
   }
 
