@@ -223,8 +223,10 @@ public final class MigrateCommand implements Callable<Integer> {
   private String show(Plan plan, ConfigurableEnvironment environment, boolean canApply) {
     String obstacle = "";
     try {
-      failWithoutStore(plan, environment);
-      printTarget(project.describe(null, environment), environment);
+      if (plan.movesSecrets()) {
+        failWithoutStore(plan, environment);
+        printTarget(project.describe(null, environment), environment);
+      }
     } catch (LatchkeyException | PlaceholderResolutionException ex) {
       printTarget("none yet", environment);
       obstacle = "set latchkey.vault.uri or latchkey.sealed-file, and ";
@@ -246,8 +248,8 @@ public final class MigrateCommand implements Callable<Integer> {
         : "\nNothing was changed. Upgrade Spring Boot, and run the command again.\n";
   }
 
-  /** Returns the next step, and adds to the steps to do by hand. */
-  private String apply(Plan plan, ConfigurableEnvironment environment, List<String> manual) {
+  private void moveSecrets(
+      Plan plan, ConfigurableEnvironment environment, Consumer<String> progress) {
     failWithoutStore(plan, environment);
     if (SecretStore.of(environment) == SecretStore.sealed
         && project.sealed(environment).isOfLibrary()) {
@@ -257,11 +259,22 @@ public final class MigrateCommand implements Callable<Integer> {
           "Nothing was changed. Move that file to this application's src/main/resources, or add each secret to it with `%s`."
               .formatted(project.advice().command("secret", "put", "PATH", "FIELD")));
     }
-    Consumer<String> progress = line -> console.print(line + "\n");
     try (OperatorStore store = project.open(null, true, progress)) {
       printTarget(project.describe(null, environment), environment);
       new Migration(store.secrets(), progress).run(plan);
     }
+  }
+
+  /** Returns the next step, and adds to the steps to do by hand. */
+  private String apply(Plan plan, ConfigurableEnvironment before, List<String> manual) {
+    Consumer<String> progress = line -> console.print(line + "\n");
+    if (plan.movesSecrets()) {
+      moveSecrets(plan, before, progress);
+    } else {
+      new Migration(null, progress).run(plan);
+    }
+    // the address of Spring Cloud Vault has become that of the store
+    ConfigurableEnvironment environment = plan.movesSecrets() ? before : project.environment();
     warnOfOtherStores(plan, environment);
     if (SecretStore.of(environment) == SecretStore.file && plan.movesSecrets()) {
       console.print(

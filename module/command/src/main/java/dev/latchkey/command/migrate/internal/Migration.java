@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Migration {
 
-  private final SecretSource store;
+  private final @Nullable SecretSource store;
   private final Consumer<String> progress;
   private final Deque<Step> undo = new ArrayDeque<>();
 
@@ -32,9 +32,10 @@ public final class Migration {
   }
 
   /**
+   * @param store null if no secret moves
    * @param progress receives a line after every change, without secrets
    */
-  public Migration(SecretSource store, Consumer<String> progress) {
+  public Migration(@Nullable SecretSource store, Consumer<String> progress) {
     this.store = store;
     this.progress = progress;
   }
@@ -47,14 +48,8 @@ public final class Migration {
       for (ChangedFile each : plan.files()) {
         each.check();
       }
-      List<Write> writes = new ArrayList<>();
-      plan.secrets().forEach((path, secrets) -> writes.add(write(path, secrets)));
-      for (Write each : writes) {
-        if (!each.fields().equals(each.previous())) {
-          store.write(each.path(), each.fields(), each.version());
-          undo.push(() -> store.write(each.path(), each.previous(), each.version() + 1));
-          progress.accept("Wrote %s".formatted(each.path()));
-        }
+      if (plan.movesSecrets()) {
+        writeSecrets(plan, Objects.requireNonNull(store));
       }
       for (ChangedFile each : plan.files()) {
         each.write();
@@ -67,13 +62,25 @@ public final class Migration {
     }
   }
 
+  private void writeSecrets(Plan plan, SecretSource store) {
+    List<Write> writes = new ArrayList<>();
+    plan.secrets().forEach((path, secrets) -> writes.add(write(store, path, secrets)));
+    for (Write each : writes) {
+      if (!each.fields().equals(each.previous())) {
+        store.write(each.path(), each.fields(), each.version());
+        undo.push(() -> store.write(each.path(), each.previous(), each.version() + 1));
+        progress.accept("Wrote %s".formatted(each.path()));
+      }
+    }
+  }
+
   private record Write(
       String path,
       Map<String, @Nullable Object> previous,
       Map<String, @Nullable Object> fields,
       long version) {}
 
-  private Write write(String path, List<Secret> secrets) {
+  private static Write write(SecretSource store, String path, List<Secret> secrets) {
     SecretValue current = store.readNewest(path).orElse(null);
     Map<String, @Nullable Object> previous = current == null ? Map.of() : current.values();
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(previous);

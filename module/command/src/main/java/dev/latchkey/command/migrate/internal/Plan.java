@@ -70,6 +70,7 @@ public final class Plan {
 
   private boolean needsJasypt;
   private boolean replacesSpringCloudVault;
+  private boolean renamesAddress;
   private boolean removesVaultStarter;
 
   /**
@@ -153,6 +154,9 @@ public final class Plan {
     this.others =
         new OtherFiles(scan, application, annotated, libraries, below, local, path, advice);
     manual.addAll(others.manual(advised));
+    if (replacesSpringCloudVault && !renamesAddress && deployments.withServer().isEmpty()) {
+      manual.add("set latchkey.vault.uri to the address that Spring Cloud Vault has used");
+    }
     left.addAll(others.left());
     possible.addAll(others.examples(advised));
     refuseExpandedFiles();
@@ -373,6 +377,7 @@ public final class Plan {
                     .add(location + ": " + each));
     Edit edit = cloud.edit(setting, document);
     replacesSpringCloudVault |= !edit.isEmpty();
+    renamesAddress |= edit.name().equals("latchkey.vault.uri");
     boolean isRenamed = !edit.name().equals(setting.name());
     if (isRenamed && referenced.contains(EarlyProperties.uniform(setting.name()))) {
       manual.add("%s: replace it by %s, also in placeholders".formatted(location, edit.name()));
