@@ -12,6 +12,7 @@ import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.MissingProviders;
+import dev.latchkey.command.internal.ModuleSetup;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SealedSecrets;
@@ -111,7 +112,7 @@ final class CheckCommand implements Callable<Integer> {
     List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
     if (SecretStore.sealed.isNamedIn(environment)) {
       checkSealed(environment, references, ofModules);
-    } else if (usesStore(environment, references) || !ofModules.isEmpty()) {
+    } else if (ModuleSetup.usesStore(environment, references) || !ofModules.isEmpty()) {
       checkStore(environment, references, ofModules);
     } else {
       check(references, List.of(), project.otherSources(environment));
@@ -156,18 +157,6 @@ final class CheckCommand implements Callable<Integer> {
     } catch (IOException | LatchkeyException ex) {
       console.line("The entities were not examined: %s", String.valueOf(ex.getMessage()));
     }
-  }
-
-  /** An application that only has secrets from elsewhere needs neither a server nor a store. */
-  private static boolean usesStore(
-      ConfigurableEnvironment environment, ConfiguredReferences references) {
-    List<String> prefixes =
-        Stream.concat(references.lookups().stream(), references.followed().stream())
-            .map(SecretReference::prefix)
-            .toList();
-    return prefixes.isEmpty()
-        || prefixes.contains(SecretReference.VAULT)
-        || EffectiveProperty.existsBelow("latchkey.keysets", environment);
   }
 
   /** Without the master key, names can still be checked. A wrong key is an error. */

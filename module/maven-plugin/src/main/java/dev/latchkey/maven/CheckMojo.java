@@ -1,23 +1,20 @@
 package dev.latchkey.maven;
 
+import dev.latchkey.internal.StandardStreams;
 import java.io.File;
+import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.inject.Inject;
 import org.apache.maven.RepositoryUtils;
-import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
-import org.apache.maven.project.DefaultDependencyResolutionRequest;
-import org.apache.maven.project.DependencyResolutionException;
 import org.apache.maven.project.MavenProject;
-import org.apache.maven.project.ProjectDependenciesResolver;
 import org.eclipse.aether.artifact.Artifact;
-import org.eclipse.aether.graph.DependencyNode;
 import org.jspecify.annotations.Nullable;
 
 /** Checks everything that the application needs on the server. */
@@ -31,18 +28,46 @@ final class CheckMojo extends CommandMojo {
   @Parameter(defaultValue = "${project}", readonly = true)
   private @Nullable MavenProject project;
 
-  @Parameter(defaultValue = "${session}", readonly = true)
-  private @Nullable MavenSession session;
-
-  @Inject private @Nullable ProjectDependenciesResolver resolver;
-
   CheckMojo() {
     super("check");
   }
 
+  /** Checks each application, and names the modules, since the choice among them is a guess. */
   @Override
-  boolean coversEachApplication() {
-    return true;
+  void runForApplications(Reactor modules) throws MojoFailureException {
+    List<Path> all = modules.applications();
+    List<Path> skipped = all.stream().filter(it -> modules.setup(it).ignoresLatchkey()).toList();
+    List<Path> checked = all.stream().filter(it -> !skipped.contains(it)).toList();
+    List<Path> failed = new ArrayList<>();
+    PrintWriter out = StandardStreams.outWriter(); // mvn -q hides Maven's log
+    for (Path each : checked) {
+      String name = modules.names(List.of(each));
+      out.printf("%nModule %s%n", name).flush();
+      if (run(each, modules.build(), modules.arguments()) != 0) {
+        failed.add(each);
+        if (modules.takesStoreFromRoot(each)) {
+          out.printf(
+                  "If %s starts in the root and takes its store from the files there, add -N to the call of Maven. The goal then checks only those files.%n",
+                  name)
+              .flush();
+        }
+      }
+    }
+    out.printf("%nChecked: %s%n", checked.isEmpty() ? "no module" : modules.names(checked));
+    modules.printSkipped(skipped, out);
+    for (Path each : modules.startableBeside(all)) {
+      out.printf(
+          "Skipped %1$s: it has a main class, but was taken for a library, since another module uses it. To check it, add \"--project %1$s\" to -Dargs.%n",
+          modules.names(List.of(each)));
+    }
+    out.flush();
+    if (checked.isEmpty()) {
+      throw new MojoFailureException(
+          "latchkey check has checked nothing, since no selected application uses Latchkey. Select one that does, or name its store, as with the variable LATCHKEY_VAULT_URI.");
+    }
+    if (!failed.isEmpty()) {
+      throw new MojoFailureException("latchkey check failed for " + modules.names(failed));
+    }
   }
 
   /** Names are sufficient, so the other modules of the project do not have to be built. */
@@ -56,30 +81,10 @@ final class CheckMojo extends CommandMojo {
   }
 
   /** Maven has collected only the dependencies of the module for which it calls the goal. */
-  private Stream<Artifact> libraries(Path directory) throws MojoFailureException {
-    if (project == null || session == null || resolver == null) {
-      return Stream.empty();
-    }
-    for (MavenProject module : session.getProjects()) {
-      if (!module.equals(project) && Reactor.directory(module).equals(directory)) {
-        try {
-          return below(
-              resolver
-                  .resolve(
-                      new DefaultDependencyResolutionRequest(module, session.getRepositorySession())
-                          .setResolutionFilter((node, parents) -> false)) // downloads no jar
-                  .getDependencyGraph());
-        } catch (DependencyResolutionException ex) {
-          throw new MojoFailureException(ex.getMessage(), ex);
-        }
-      }
-    }
-    return project.getArtifacts().stream().map(RepositoryUtils::toArtifact);
-  }
-
-  private static Stream<Artifact> below(DependencyNode node) {
-    return node.getChildren().stream()
-        .filter(each -> each.getDependency().getScope().matches("compile|runtime"))
-        .flatMap(each -> Stream.concat(Stream.of(each.getArtifact()), below(each)));
+  @Override
+  Stream<Artifact> libraries(Path directory) throws MojoFailureException {
+    return project == null || isOtherModule(directory)
+        ? super.libraries(directory)
+        : project.getArtifacts().stream().map(RepositoryUtils::toArtifact);
   }
 }

@@ -1,30 +1,44 @@
 package dev.latchkey.maven;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.StandardStreams;
 import java.io.File;
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.inject.Inject;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.DefaultDependencyResolutionRequest;
+import org.apache.maven.project.DependencyResolutionException;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.SessionData;
+import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.graph.DependencyNode;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one subcommand of {@code latchkey} for the project. */
 abstract class CommandMojo extends AbstractMojo {
 
   private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+
+  private static final String GROUP = "dev.latchkey";
 
   private final String name;
 
@@ -41,6 +55,11 @@ abstract class CommandMojo extends AbstractMojo {
   @Parameter(defaultValue = "${mojoExecution}", readonly = true)
   private @Nullable MojoExecution execution;
 
+  @Parameter(defaultValue = "${session}", readonly = true)
+  private @Nullable MavenSession session;
+
+  @Inject private @Nullable ProjectDependenciesResolver resolver;
+
   CommandMojo(String name) {
     this.name = name;
   }
@@ -53,11 +72,6 @@ abstract class CommandMojo extends AbstractMojo {
   /** Returns what the goal adds to the arguments for the application in a directory. */
   List<String> options(Path project) throws MojoFailureException {
     return options();
-  }
-
-  /** Returns whether one call covers all applications of a build, instead of needing a choice. */
-  boolean coversEachApplication() {
-    return false;
   }
 
   /** The option with the class path of modules, whose metadata describes properties. */
@@ -80,12 +94,13 @@ abstract class CommandMojo extends AbstractMojo {
             .toList();
     Path project = Path.of(String.valueOf(directory));
     Optional<String> named = value("--project", given);
+    Reactor modules = new Reactor(reactor, layout(given), Build.in(project), given);
     if (reactor.size() > 1 && isCalledOnce()) {
       if (named.isEmpty() && !given.contains("--help") && !given.contains("-h")) {
-        runForApplications(new Reactor(reactor, layout(given), Build.in(project)), given);
+        runForApplications(modules);
         return;
       }
-    } else if (!name.equals("audit") && reactor.size() > 1 && !isApplication(project, given)) {
+    } else if (!name.equals("audit") && reactor.size() > 1 && !serves(modules)) {
       // audit runs once, for all modules
       getLog().info("Skipped: the module has no configuration of an application");
       return;
@@ -95,34 +110,77 @@ abstract class CommandMojo extends AbstractMojo {
 
   /** On the command line, Maven calls a goal that needs no project for the first module only. */
   private boolean isCalledOnce() {
-    return execution != null
-        && execution.getSource() == MojoExecution.Source.CLI
-        && !execution.getMojoDescriptor().isProjectRequired();
+    return isOnCommandLine() && !requireNonNull(execution).getMojoDescriptor().isProjectRequired();
   }
 
-  private void runForApplications(Reactor modules, List<String> given) throws MojoFailureException {
-    List<Path> applications =
-        coversEachApplication() ? modules.applications() : List.of(modules.onlyApplication());
-    if (applications.size() == 1) {
-      requireSuccess(run(applications.get(0), modules.build(), given));
-      return;
-    }
-    List<Path> failed = new ArrayList<>();
-    for (Path each : applications) {
-      PrintWriter out = StandardStreams.outWriter(); // mvn -q hides Maven's log
-      out.printf("%nModule %s%n", modules.names(List.of(each))).flush();
-      if (run(each, modules.build(), given) != 0) {
-        failed.add(each);
+  boolean isOnCommandLine() {
+    return execution != null && execution.getSource() == MojoExecution.Source.CLI;
+  }
+
+  /**
+   * Runs the command for the only application that may use Latchkey. A new application has only the
+   * dependency, and its first secret must not go to the store of another one.
+   */
+  void runForApplications(Reactor modules) throws MojoFailureException {
+    List<Path> all =
+        modules.isConfiguredRoot() ? List.of(modules.current()) : modules.applications();
+    List<Path> skipped = new ArrayList<>();
+    for (Path each : all) {
+      if (all.size() > 1 && modules.setup(each).ignoresLatchkey() && !hasLatchkey(modules, each)) {
+        skipped.add(each);
       }
     }
-    if (!failed.isEmpty()) {
-      throw new MojoFailureException(
-          "latchkey %s failed for %s".formatted(name, modules.names(failed)));
+    List<Path> left = all.stream().filter(it -> !skipped.contains(it)).toList();
+    if (left.size() != 1) {
+      throw modules.choiceNeeded(
+          "This goal runs for one application.", left.isEmpty() ? all : left);
+    }
+    modules.printSkipped(skipped, StandardStreams.errWriter());
+    requireSuccess(run(left.get(0), modules.build(), modules.arguments()));
+  }
+
+  /** The POMs show inactive profiles, and Maven knows what a library from a repository brings. */
+  private boolean hasLatchkey(Reactor modules, Path module) throws MojoFailureException {
+    try {
+      return modules.build().of(module).hasInAnyScope(GROUP)
+          || libraries(module).anyMatch(it -> it.getGroupId().equals(GROUP));
+    } catch (IOException ex) {
+      throw new MojoFailureException(ex.getMessage(), ex);
     }
   }
 
-  private int run(Path project, @Nullable Build build, List<String> given)
-      throws MojoFailureException {
+  boolean isOtherModule(Path module) {
+    return reactor.size() > 1
+        && !module.toFile().equals(directory)
+        && reactor.stream().map(Reactor::directory).anyMatch(module::equals);
+  }
+
+  /** Returns the runtime dependencies of a selected module, and downloads no jar. */
+  Stream<Artifact> libraries(Path directory) throws MojoFailureException {
+    for (MavenProject module : reactor) {
+      if (session != null && resolver != null && Reactor.directory(module).equals(directory)) {
+        try {
+          return below(
+              resolver
+                  .resolve(
+                      new DefaultDependencyResolutionRequest(module, session.getRepositorySession())
+                          .setResolutionFilter((node, parents) -> false))
+                  .getDependencyGraph());
+        } catch (DependencyResolutionException ex) {
+          throw new MojoFailureException(ex.getMessage(), ex);
+        }
+      }
+    }
+    return Stream.empty();
+  }
+
+  private static Stream<Artifact> below(DependencyNode node) {
+    return node.getChildren().stream()
+        .filter(each -> each.getDependency().getScope().matches("compile|runtime"))
+        .flatMap(each -> Stream.concat(Stream.of(each.getArtifact()), below(each)));
+  }
+
+  int run(Path project, @Nullable Build build, List<String> given) throws MojoFailureException {
     List<String> arguments = new ArrayList<>(List.of(name));
     arguments.addAll(options(project));
     arguments.addAll(given);
@@ -152,21 +210,22 @@ abstract class CommandMojo extends AbstractMojo {
   }
 
   /** If no module has a configuration, none is skipped, so that the command says what is wrong. */
-  private boolean isApplication(Path project, List<String> given) {
-    ProjectLayout layout = layout(given);
-    List<Path> configured =
-        reactor.stream()
-            .map(each -> each.getBasedir().toPath())
-            .filter(layout::hasConfiguration)
-            .toList();
-    return configured.isEmpty()
-        || (layout.hasConfiguration(project)
-            && configured.stream().noneMatch(each -> isPartOf(each, project)));
+  boolean serves(Reactor modules) {
+    return modules.layout().hasConfiguration(modules.current()) || modules.configured().isEmpty();
   }
 
-  /** Whether the run for an application also covers another module. */
-  boolean isPartOf(Path application, Path module) {
-    return false;
+  /** Finds some modules only once, although Maven calls the goal for each module. */
+  @SuppressWarnings("unchecked")
+  List<Path> once(Supplier<List<Path>> modules) {
+    if (session == null) {
+      return modules.get();
+    }
+    SessionData data = session.getRepositorySession().getData();
+    String key = GROUP + " " + name + " " + args;
+    if (data.get(key) == null) {
+      data.set(key, modules.get());
+    }
+    return (List<Path>) data.get(key);
   }
 
   private static Optional<String> value(String option, List<String> arguments) {

@@ -1,8 +1,5 @@
 package dev.latchkey.maven;
 
-import dev.latchkey.command.internal.build.Build;
-import dev.latchkey.command.internal.file.MainClass;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -26,7 +23,9 @@ final class InitMojo extends CommandMojo {
 
   /** A library can have configuration files too, but must not get keys of its own. */
   @Override
-  boolean isPartOf(Path application, Path module) {
-    return Build.in(application).modules().contains(module) && !MainClass.isIn(module);
+  boolean serves(Reactor modules) {
+    return super.serves(modules)
+        && !once(() -> modules.judge().librariesAmong(modules.configured()))
+            .contains(modules.current());
   }
 }

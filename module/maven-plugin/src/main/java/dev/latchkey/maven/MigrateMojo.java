@@ -1,5 +1,7 @@
 package dev.latchkey.maven;
 
+import dev.latchkey.internal.StandardStreams;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -38,5 +40,24 @@ final class MigrateMojo extends CommandMojo {
       options.addAll(List.of("--env-file", envFile));
     }
     return options;
+  }
+
+  /** No application could read the embedded store of a library, but all can read Vault. */
+  @Override
+  boolean serves(Reactor modules) {
+    if (!isOnCommandLine()) {
+      return super.serves(modules);
+    }
+    List<Path> libraries = once(() -> modules.judge().configuredLibrariesAmong(modules.selected()));
+    Path module = modules.current();
+    if (libraries.contains(module) && !modules.setup(module).hasVault()) {
+      StandardStreams.outWriter()
+          .printf(
+              "Skipped %s: it is a library. Each application that uses it says how to move its secrets.%n",
+              modules.names(List.of(module)))
+          .flush();
+      return false;
+    }
+    return super.serves(modules) || modules.judge().startsWithAny(libraries);
   }
 }

@@ -1,23 +1,30 @@
 package dev.latchkey.maven;
 
+import dev.latchkey.command.internal.Applications;
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.ModuleSetup;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.build.Build;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Finds the applications among the modules that a call of Maven has selected.
+ * Applies the rules of {@link Applications} to the modules that a call of Maven has selected.
  *
  * @param build the model around the module for which Maven calls the goal: the root, unless {@code
  *     -pl} omits it
+ * @param arguments what the user passes to the command
  */
-record Reactor(List<MavenProject> modules, ProjectLayout layout, Build build) {
+record Reactor(
+    List<MavenProject> modules, ProjectLayout layout, Build build, List<String> arguments) {
 
   /**
    * Returns the directories of the selected applications. If the whole build has no application,
@@ -35,7 +42,7 @@ record Reactor(List<MavenProject> modules, ProjectLayout layout, Build build) {
       // Maven can know a module that no POM names literally
       if (judged.add(module)) {
         judged.addAll(build.of(module).allModules());
-        all.addAll(layout.applications(build.of(module)));
+        all.addAll(new Applications(build.of(module), layout).all());
       }
     }
     // A parent often keeps the sources that it was generated with, which no jar contains.
@@ -50,28 +57,63 @@ record Reactor(List<MavenProject> modules, ProjectLayout layout, Build build) {
     return applications;
   }
 
-  /** Returns the directory of the only selected application. */
-  Path onlyApplication() throws MojoFailureException {
-    List<Path> applications = isConfiguredRoot() ? List.of(build.directory()) : applications();
-    if (applications.size() > 1) {
-      throw choiceNeeded("This goal runs for one application.", applications);
-    }
-    return applications.get(0);
+  /** Returns the selected modules that have a main class, but are not among the applications. */
+  List<Path> startableBeside(List<Path> applications) {
+    return modules.stream()
+        .filter(it -> !isParent(it))
+        .map(Reactor::directory)
+        .filter(it -> !applications.contains(it) && build.of(it).hasMainClass())
+        .toList();
   }
 
   /** An application that starts in the root reads the files there, as in {@code config}. */
-  private boolean isConfiguredRoot() {
-    Path root = build.directory();
-    return modules.stream().anyMatch(it -> it.isExecutionRoot() && directory(it).equals(root))
-        && layout.hasConfiguration(root)
-        && !layout.hasConfiguration(root.resolve(Build.RESOURCES));
+  boolean isConfiguredRoot() {
+    return modules.stream().anyMatch(it -> it.isExecutionRoot() && directory(it).equals(current()))
+        && judge().isConfiguredRoot();
+  }
+
+  /** Returns whether a module lacks a store, which the files in the root may name. */
+  boolean takesStoreFromRoot(Path module) {
+    return isConfiguredRoot() && !module.equals(current()) && setup(module).lacksStore();
+  }
+
+  Applications judge() {
+    return new Applications(build, layout);
+  }
+
+  /** Returns the module for which Maven calls the goal. */
+  Path current() {
+    return build.directory();
+  }
+
+  List<Path> selected() {
+    return modules.stream().map(Reactor::directory).toList();
+  }
+
+  List<Path> configured() {
+    return selected().stream().filter(layout::hasConfiguration).toList();
+  }
+
+  ModuleSetup setup(Path module) {
+    return ModuleSetup.of(
+        new Invocation(MavenLauncher.ofProcess(), System.getenv(), build),
+        Stream.concat(Stream.of("--project", module.toString()), arguments.stream()).toList());
+  }
+
+  void printSkipped(List<Path> skipped, PrintWriter out) {
+    for (Path each : skipped) {
+      out.printf(
+              "Skipped %s: it has no store, no reference and no property of Latchkey.%n",
+              names(List.of(each)))
+          .flush();
+    }
   }
 
   private static boolean isParent(MavenProject module) {
     return module.getPackaging().equals("pom");
   }
 
-  private MojoFailureException choiceNeeded(String reason, List<Path> applications) {
+  MojoFailureException choiceNeeded(String reason, List<Path> applications) {
     return new MojoFailureException(
         "%s The build has these applications: %s. Select one with \"-pl %3$s\" and without -am, or add \"--project %3$s\" to -Dargs."
             .formatted(reason, names(applications), names(applications.subList(0, 1))));

@@ -85,6 +85,11 @@ record Maven(Path repository) {
   }
 
   Result run(Path directory, String... arguments) throws IOException, InterruptedException {
+    return pipe("", directory, arguments);
+  }
+
+  Result pipe(String input, Path directory, String... arguments)
+      throws IOException, InterruptedException {
     String program = OS.WINDOWS.isCurrentOs() ? "mvn.cmd" : "mvn";
     String home = System.getProperty("maven.home");
     List<String> command = new ArrayList<>();
@@ -97,6 +102,7 @@ record Maven(Path repository) {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
     Process process = builder.start();
+    process.getOutputStream().write(input.getBytes(UTF_8));
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     return new Result(process.waitFor(), output);

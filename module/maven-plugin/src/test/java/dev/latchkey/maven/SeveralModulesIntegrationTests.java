@@ -6,9 +6,15 @@ import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the goals in the root of a build, with the real Maven. */
 class SeveralModulesIntegrationTests {
+
+  private static final String PROPERTIES = "/src/main/resources/application.properties";
+
+  private static final String EMBEDDED = "-Dlatchkey.store.type=file";
 
   @TempDir private Path root;
   @TempDir private Path home;
@@ -126,6 +136,159 @@ class SeveralModulesIntegrationTests {
     String goal = "dev.latchkey:latchkey-maven-plugin:%s:check".formatted(Maven.version());
 
     assertThat(maven.run(root.resolve("web"), goal).ofSuccess()).contains("web-token");
+  }
+
+  @Test
+  @Tag("thorough")
+  void migrateLeavesALibraryAloneAndTheRecipeOfEachApplicationWorks() throws Exception {
+    String library = libraryWithPassword();
+    application("api", "");
+    Files.delete(root.resolve("api" + PROPERTIES));
+    root("", "core", "web", "api");
+
+    String output = maven.run(root, "latchkey:migrate", "-Dapply", EMBEDDED).ofSuccess();
+
+    assertThat(output).contains("Skipped core");
+    assertThat(root.resolve(library)).hasContent("db.password=Zk48qLp2-db");
+    assertThat(root.resolve("core/.latchkey")).doesNotExist();
+    List<MatchResult> steps =
+        Pattern.compile(
+                "`mvn -q -f (\\w+) (\\S+) .(-Dargs=[^`]+).`, and replace the plaintext with (\\S+)")
+            .matcher(output)
+            .results()
+            .toList();
+    assertThat(steps).map(it -> it.group(1)).containsExactly("web", "api");
+    for (MatchResult each : steps) {
+      maven
+          .pipe("Zk48qLp2-db", root, "-f", each.group(1), each.group(2), each.group(3))
+          .ofSuccess();
+      write(library, "db.password=" + each.group(4));
+    }
+    assertThat(maven.run(root, "latchkey:check").ofSuccess())
+        .containsSubsequence(
+            "Module api", "#db.password: exists", "Module web", "#db.password: exists");
+  }
+
+  @Test
+  @Tag("thorough")
+  void migrateSucceedsAfterInit() throws Exception {
+    libraryWithPassword();
+    write("web/src/main/resources/application-prod.properties", "mail.password=Zk48qLp2-mail");
+    String init = "-Dargs=--profiles prod --no-server --used-before no --key-directory '%s'";
+    maven.run(root, "latchkey:init", "-Dapply", init.formatted(home)).ofSuccess();
+
+    assertThat(maven.run(root, "latchkey:migrate", "-Dapply", "-Dargs=--profiles prod").ofSuccess())
+        .contains("Skipped core", "Wrote secret/web/prod", "db.password: in another module");
+    assertThat(root.resolve("core/src/main/resources/prod.sealed")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(
+      strings = {
+        "latchkey:migrate -Dlatchkey.vault.uri=https://vault.example.org",
+        "latchkey:migrate -pl core",
+        "latchkey:migrate -pl core -am",
+        "validate"
+      })
+  void migrateServesALibraryWithVaultOrAloneOrInAPhase(String call) throws Exception {
+    libraryWithPassword();
+    root(
+        "<executions><execution><phase>validate</phase><goals><goal>migrate</goal></goals></execution></executions>",
+        "core",
+        "web");
+
+    assertThat(maven.run(root, call.split(" ", -1)).ofSuccess())
+        .contains("${vault@secret/core#db.password}")
+        .doesNotContain("Skipped");
+  }
+
+  @Test
+  void checkSkipsAGatewayButFailsIfNothingIsLeft() throws Exception {
+    gateway("");
+
+    assertThat(maven.run(root, "latchkey:check").ofSuccess())
+        .containsSubsequence("Module web", "No problems", "Checked: web", "Skipped gateway");
+    assertThat(maven.run(root, "latchkey:check", "-pl", "gateway", "-am").ofFailure())
+        .contains("Skipped gateway", "has checked nothing");
+  }
+
+  @Test
+  @Tag("thorough")
+  void otherGoalsPassOverAGatewayUntilItDependsOnLatchkey() throws Exception {
+    write("web/config/application.properties", "db.password=${vault@secret/web-db#password}");
+    gateway("");
+    assertThat(maven.run(root, "latchkey:policy").ofSuccess())
+        .contains("Skipped gateway", "secret/data/web-db");
+
+    maven.install("dev.latchkey", "latchkey-core", "1.0", "");
+    maven.install("com.example", "platform", "1", dependencies("dev.latchkey:latchkey-core:1.0"));
+    for (String each : List.of("dev.latchkey:latchkey-core:1.0", "com.example:platform:1")) {
+      gateway(each);
+      assertThat(
+              maven.pipe("Zk48qLp2", root, "latchkey:secret", "-Dargs=put secret/a b").ofFailure())
+          .contains("these applications: gateway, web.");
+    }
+    assertThat(root.resolve("web/.latchkey")).doesNotExist();
+  }
+
+  @Test
+  @Tag("thorough")
+  void checkTakesTheSettingsOfTheOnlyApplicationFromTheRoot() throws Exception {
+    Files.move(
+        root.resolve("web" + PROPERTIES),
+        Files.createDirectory(root.resolve("config")).resolve("application-prod.properties"));
+    write("web" + PROPERTIES, "spring.application.name=web");
+    String prod = "-Dargs=--profiles prod";
+
+    assertThat(maven.run(root, "latchkey:check", prod).ofSuccess())
+        .containsSubsequence("web-token: exists", "Checked: .", "Skipped web");
+
+    write("web" + PROPERTIES, "db.password=${vault@secret/web#password}");
+    assertThat(maven.run(root, "latchkey:check", prod).ofFailure())
+        .containsSubsequence("Module web", "add -N", "check failed for web ");
+    assertThat(maven.run(root, "latchkey:check", prod, "-N").ofSuccess()).contains("web-token");
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(
+      strings = {
+        "<profiles><profile><id>jar</id><build><plugins><plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId><version>1</version></plugin></plugins></build></profile></profiles>",
+        "<build><plugins><plugin><groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>1</version></plugin></plugins></build>"
+      })
+  void checkCoversOrNamesAnApplicationThatAnotherOneUses(String packaging) throws Exception {
+    application("api", "");
+    application("web", "com.example:api:1");
+    root("", "core", "api", "web");
+    Files.delete(home.resolve("secrets/api-token"));
+    String goal = "dev.latchkey:latchkey-maven-plugin:%s:check".formatted(Maven.version());
+
+    assertThat(maven.run(root, goal).ofSuccess())
+        .contains("Checked: web", "Skipped api: it has a main class", "\"--project api\"");
+    assertThat(maven.run(root, goal, "-Dargs=--project api").ofFailure()).contains("api-token");
+
+    module("api", packaging);
+    assertThat(maven.run(root, goal).ofFailure())
+        .contains("Checked: api, web", "check failed for api ")
+        .doesNotContain("Skipped");
+  }
+
+  /** Installs the library, as {@code mvn install} does, and returns its file with the password. */
+  private String libraryWithPassword() throws IOException {
+    Path jar = maven.install("com.example", "core", "1", "");
+    new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+    Files.delete(root.resolve("core" + PROPERTIES));
+    String file = "core/src/main/resources/config/application.properties";
+    write(file, "db.password=Zk48qLp2-db");
+    return file;
+  }
+
+  private void gateway(String library) throws IOException {
+    module("gateway", dependencies("com.example:core:1", library));
+    write("gateway/src/main/kotlin/Main.kt", "@SpringBootApplication\nclass Main");
+    write("gateway" + PROPERTIES, "server.port=8081");
+    root("", "core", "gateway", "web");
   }
 
   private void root(String executions, String... modules) throws IOException {

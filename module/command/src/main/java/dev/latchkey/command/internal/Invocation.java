@@ -53,6 +53,11 @@ public record Invocation(Launcher launcher, Map<String, String> variables, @Null
     return new CommandLine(command, new Factory(this));
   }
 
+  /** Returns a parser that sets the options of an object, which can then ask this invocation. */
+  CommandLine parser(Object options) {
+    return new CommandLine(options, new Factory(this));
+  }
+
   /** Returns the invocation of a running subcommand. */
   static Invocation of(CommandSpec command) {
     return ((Factory) command.root().commandLine().getFactory()).invocation;

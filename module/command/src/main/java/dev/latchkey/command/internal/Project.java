@@ -8,7 +8,6 @@ import dev.latchkey.autoconfigure.internal.SourceRegistry;
 import dev.latchkey.command.internal.VaultVariables.Role;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.ExpandedFiles;
-import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretSource;
@@ -106,7 +105,7 @@ public final class Project {
   /** Returns the directories of all applications of the build. */
   List<Path> applications() {
     if (applications == null) {
-      applications = new ProjectLayout(configurationNames()).applications(build());
+      applications = new Applications(build(), new ProjectLayout(configurationNames())).all();
     }
     return applications;
   }
@@ -172,8 +171,12 @@ public final class Project {
 
   /** Fails in the root of a build whose applications are in its modules. */
   public void requireModule() {
-    List<String> modules = new ProjectLayout(configurationNames()).applicationsBelow(directory());
-    if (!modules.isEmpty() && !(MainClass.isIn(directory()) && resources().modules().count() > 1)) {
+    List<String> modules =
+        new Applications(build(), new ProjectLayout(configurationNames()))
+            .below().stream()
+                .map(it -> directory().relativize(it).toString().replace('\\', '/'))
+                .toList();
+    if (!modules.isEmpty()) {
       throw new LatchkeyException(
           "There is no configuration of an application in %s itself".formatted(directory()),
           String.join("\n", modules.stream().map(advice()::forModule).toList()));

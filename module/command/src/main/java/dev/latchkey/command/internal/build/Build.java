@@ -22,6 +22,8 @@ public final class Build {
 
   public static final String RESOURCES = "src/main/resources/";
 
+  private static final String JIB = "jib-maven-plugin";
+
   private static final Pattern BOOT_JAR =
       Pattern.compile("(?i)bootJar[^;{}\\n]*?(?:\\{[^{}]*?)?enabled[\\s=(]*(true|false)");
 
@@ -117,6 +119,15 @@ public final class Build {
                 .map(maven::textOf);
     return new ResourceSet(List.of(), excluded.toList()).contains(resource)
         && new MavenResources(maven.poms()).howToPackage(List.of(resource)).isEmpty();
+  }
+
+  /** Returns whether any profile of the build packages the project as an application. */
+  public boolean isPackaged() {
+    MavenBuild maven = files.maven(directory);
+    // a parent declares Jib for its libraries too
+    boolean hasJib =
+        maven.poms().stream().limit(1).anyMatch(it -> new MavenBuild(List.of(it)).runs(JIB));
+    return !isPlainJar() || maven.runs("spring-boot-maven-plugin") || (hasJib && maven.runs(JIB));
   }
 
   /** Whether the build files show that the project gets no executable jar from Spring Boot. */

@@ -61,6 +61,30 @@ record MavenBuild(List<Element> poms) {
         .filter(each -> text(each, "artifactId").orElse("").equals(artifact));
   }
 
+  /** Returns whether a plugin is declared and not skipped, without a profile or with any one. */
+  boolean runs(String artifact) {
+    return Stream.concat(poms.stream(), at("profiles/profile"))
+        .map(profile -> withProfile(profile).plugin(artifact).toList())
+        .anyMatch(
+            plugin ->
+                plugin.stream()
+                    .flatMap(it -> PomXml.at(it, "configuration/skip"))
+                    .findFirst()
+                    .map(it -> !textOf(it).equals("true"))
+                    .orElse(!plugin.isEmpty()));
+  }
+
+  /** A profile overrides its own POM and the parents, but not a child. */
+  private MavenBuild withProfile(Element profile) {
+    return new MavenBuild(
+        poms.stream()
+            .flatMap(
+                pom ->
+                    Stream.of(profile, pom)
+                        .filter(it -> it.getOwnerDocument().equals(pom.getOwnerDocument())))
+            .toList());
+  }
+
   /** The text of an element, with the values of the properties that are known. */
   String textOf(Element element) {
     return PROPERTY

@@ -9,7 +9,13 @@ import java.util.regex.Pattern;
 /** Makes a module an application, even if another module depends on it. */
 public final class MainClass {
 
-  private static final Pattern ANNOTATION = Pattern.compile("(?m)^[ \\t]*@SpringBootApplication");
+  private static final Pattern ANNOTATION =
+      Pattern.compile("(?m)^[ \\t]*(?:@\\w+[ \\t]+)*@(?:[\\w.]+\\.)?SpringBootApplication");
+
+  /** A method {@code main} that starts Spring Boot, which needs no annotation. */
+  private static final Pattern RUN =
+      Pattern.compile(
+          "(?m)^[\\w \\t]*\\b(?:void|fun) main\\b[^}]*?(?:SpringApplication\\.run|runApplication<)");
 
   private static final Pattern START =
       Pattern.compile("\\bmain\\s*\\(|Spring(?:Boot)?Application|SpringBootServletInitializer");
@@ -17,7 +23,9 @@ public final class MainClass {
   private MainClass() {}
 
   public static boolean isIn(TextFile file) {
-    return file.kind() == FileKind.SOURCE && ANNOTATION.matcher(file.text()).find();
+    return file.kind() == FileKind.SOURCE
+        && (ANNOTATION.matcher(file.text()).find()
+            || (file.text().contains(" main") && RUN.matcher(file.text()).find()));
   }
 
   public static boolean isIn(Path module) {

@@ -1,7 +1,9 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.Applications;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.build.Build;
-import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
@@ -29,38 +31,34 @@ record ApplicationModules(Set<String> directories, Set<String> files) {
   private static final Pattern IN_MODULE = Pattern.compile("(.+?)/(src/main/.+)");
 
   static ApplicationModules below(
-      Build build, Scan scan, ApplicationFiles own, ModuleFiles libraries, JasyptMarkers markers)
+      Project project,
+      Scan scan,
+      ApplicationFiles own,
+      ModuleFiles libraries,
+      JasyptMarkers markers)
       throws IOException {
+    Build build = project.build();
     Path root = build.directory();
     Set<String> withHits = scan.hits().stream().map(Hit::file).collect(Collectors.toSet());
-    Set<Path> startable = new HashSet<>();
-    Set<Path> candidates = new HashSet<>();
+    Set<Path> modules = new HashSet<>();
     Map<String, Matcher> withSecrets = new HashMap<>();
     for (Map.Entry<String, Path> each : scan.files().entrySet()) {
       String name = each.getKey();
       Matcher parts = IN_MODULE.matcher(name);
       if (parts.matches() && !own.contains(name) && !libraries.contains(name)) {
-        TextFile file = TextFile.read(each.getValue(), name);
-        if (MainClass.isIn(file)) {
-          startable.add(root.resolve(parts.group(1)));
-        } else if (own.hasName(parts.group(2))) {
-          candidates.add(root.resolve(parts.group(1)));
-        }
+        modules.add(root.resolve(parts.group(1)));
         if (parts.group(2).startsWith(ImportLocation.RESOURCES)
             && (withHits.contains(name)
-                || markers.occurInText(file.text().replaceAll("#.*", "")))) {
+                || markers.occurInText(
+                    TextFile.read(each.getValue(), name).text().replaceAll("#.*", "")))) {
           withSecrets.put(name, parts);
         }
       }
     }
-    candidates.addAll(startable);
-    Set<Path> used = build.usedBy(List.copyOf(candidates));
     Map<Path, List<Path>> applications = new HashMap<>();
-    for (Path each : candidates) {
-      if (startable.contains(each) || !used.contains(each)) {
-        applications.put(each, build.of(each).modules());
-      }
-    }
+    new Applications(build, new ProjectLayout(project.configurationNames()))
+        .among(List.copyOf(modules))
+        .forEach(it -> applications.put(it, build.of(it).modules()));
     ApplicationModules found = new ApplicationModules(new TreeSet<>(), new HashSet<>());
     withSecrets.forEach(
         (name, parts) -> {

@@ -150,7 +150,7 @@ public final class Plan {
     }
     manual.addAll(libraries.manual(path, annotated, markers));
     ApplicationModules below =
-        ApplicationModules.below(project.build(), scan, application, libraries, markers);
+        ApplicationModules.below(project, scan, application, libraries, markers);
     this.others =
         new OtherFiles(scan, application, annotated, libraries, below, local, path, advice);
     manual.addAll(others.manual(advised));
