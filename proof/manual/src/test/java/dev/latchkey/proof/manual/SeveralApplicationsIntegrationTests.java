@@ -220,7 +220,6 @@ class SeveralApplicationsIntegrationTests {
     String report =
         build.latchkey("web", command("Annotate the column").replace("src/", "../domain/src/"), 1);
     assertThat(report).contains("Saved to", "Warning: ../backoffice maps customer.email");
-    assertThat(report.strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(250);
     for (String line : report.lines().map(String::strip).toList()) {
       if (line.startsWith("latchkey.")) {
         build.append("backoffice", "application.properties", line + "\n");

@@ -249,7 +249,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
 
   private void explainExitCode(List<AttributeDescription> attributes) {
     console.line(
-        "%nThe %s to run. Until then, the command exits with 1.",
+        "%nThe %s to run on this database. Until then, the command exits with 1.",
         migration == null ? "statements above still have" : "saved migration still has");
     if (migration == null) {
       console.line(

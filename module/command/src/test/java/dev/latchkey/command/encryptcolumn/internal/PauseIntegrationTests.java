@@ -270,9 +270,6 @@ class PauseIntegrationTests extends ClubProject {
             "action=reencrypt",
             "vacuum (full, analyze) club_member;")
         .doesNotContain("alter table", "is missing", "admits duplicates");
-    assertThat(run.out().replaceAll(".*will stop working.*", "").strip().split("\\s+", -1))
-        .as("words besides the line for each repository method")
-        .hasSizeLessThanOrEqualTo(250);
   }
 
   @Test

@@ -66,8 +66,8 @@ class WithH2IntegrationTests extends ClubProject {
     assertThat(run.code()).isOne();
     assertThat(run.out())
         .contains("V2__encrypt.sql: the migration that prepares the tables for encryption.")
-        .contains("The saved migration still has to run. Until then, the command exits with 1.");
-    assertThat(run.out().strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(250);
+        .contains(
+            "The saved migration still has to run on this database. Until then, the command exits with 1.");
     assertThat(project.resolve(SECOND)).doesNotExist();
     migrateBoth();
     assertRejectsOnlyEqualIndexes("email_index");

@@ -41,7 +41,7 @@ final class FreeSpace {
         .map(size -> size * 4 / 3 + added) // Base64 takes a third more
         .map(
             copy ->
-                "Table %s needs free space: about %s to encrypt, %s to erase plaintext, and %s for logs."
+                "Table %s needs free space: about %s to encrypt, %s to erase the old plaintext, and %s for logs."
                     .formatted(
                         table,
                         rounded(runs * copy),

@@ -66,12 +66,12 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
 
   private String pausedWrites() {
     return plan.all().flatMap(TablePlan::alteredIndexes).findAny().isPresent()
-        ? ". Keep all writes paused until each command succeeds"
+        ? ". Keep all writes paused until each command has succeeded"
         : plan.all()
             .flatMap(TablePlan::uniqueAfterRun)
             .map(each -> each.attribute().toString())
             .reduce((first, second) -> first + ", " + second)
-            .map(". Keep writes to %s paused until reencrypt succeeds"::formatted)
+            .map(". Keep writes to %s paused until reencrypt has succeeded"::formatted)
             .orElse("");
   }
 

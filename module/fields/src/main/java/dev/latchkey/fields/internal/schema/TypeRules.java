@@ -257,7 +257,8 @@ final class TypeRules {
                   ("After step 1, the column no longer rejects values longer than %s, and has room"
                           + " for at least %s bytes of plaintext")
                       .formatted(room, needs.plaintextIn(type.size())))
-              .leaving("The widened column will accept values longer than " + room));
+              .leaving(
+                  "The migration widens the column, so it will accept values longer than " + room));
       table.add(
           Finding.of(
                   needs,
