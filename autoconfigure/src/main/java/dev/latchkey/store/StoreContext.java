@@ -3,6 +3,7 @@ package dev.latchkey.store;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.MissingSettingException;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -160,11 +161,14 @@ public final class StoreContext {
     while (placeholder.find()) {
       if (!environment.containsProperty(placeholder.group(1))
           && environment.resolvePlaceholders(text).contains(placeholder.group())) {
-        throw new LatchkeyException(
+        String problem =
             EffectiveProperty.withOrigin(
                 "%s refers to ${%s}, which is not set".formatted(name, placeholder.group(1)),
-                property.getOrigin()),
-            "Set it, for example as an environment variable, or remove the property.");
+                property.getOrigin());
+        String action = "Set it, for example as an environment variable, or remove the property.";
+        throw name.toString().matches("latchkey\\.(?:vault|store|kms)\\..*")
+            ? new MissingSettingException(problem, action)
+            : new LatchkeyException(problem, action);
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.diagnostics;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.UnknownPropertyException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -9,6 +10,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /**
  * Shows a {@link LatchkeyException}: what happened, where, and how to fix it. Precedes the
@@ -16,6 +18,13 @@ import org.springframework.core.annotation.Order;
  */
 @Order(Ordered.HIGHEST_PRECEDENCE + 1)
 final class LatchkeyFailureAnalyzer extends AbstractFailureAnalyzer<LatchkeyException> {
+
+  private final @Nullable Environment environment;
+
+  /** The environment is null if startup fails before there is a context. */
+  LatchkeyFailureAnalyzer(@Nullable Environment environment) {
+    this.environment = environment;
+  }
 
   @Override
   protected @Nullable FailureAnalysis analyze(Throwable rootFailure, LatchkeyException cause) {
@@ -29,6 +38,9 @@ final class LatchkeyFailureAnalyzer extends AbstractFailureAnalyzer<LatchkeyExce
     }
     String page =
         cause instanceof UnknownPropertyException ? ErrorsPage.PROPERTY_NAMES : ErrorsPage.ALL;
-    return ErrorsPage.analysis(page, description.toString(), cause.action(), cause);
+    String action =
+        cause.action()
+            + MemoryStoreAdvice.after(List.of(cause), /* isOfStore= */ true, environment);
+    return ErrorsPage.analysis(page, description.toString(), action, cause);
   }
 }

@@ -6,6 +6,7 @@ import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.AbsentSecretException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ import org.springframework.core.env.Environment;
 final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLookupException> {
 
   private static final int SHOWN = 4;
+
+  /**
+   * Finds a prefix other than that of the store, in a reference or in the location of an import.
+   */
+  private static final Pattern OF_OTHER_SOURCE = Pattern.compile("(?:^|:)(?!vault@)[\\w-]+@");
 
   private final @Nullable Environment environment;
 
@@ -48,8 +54,16 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
             .flatMap(failure -> Stream.of(failure.cause().action().split("\\R\\R")))
             .distinct()
             .collect(Collectors.joining(System.lineSeparator() + System.lineSeparator()));
+    String ofMemory =
+        MemoryStoreAdvice.after(
+            failures.stream().map(Failure::cause).toList(),
+            failures.stream().anyMatch(it -> !OF_OTHER_SOURCE.matcher(it.reference()).find()),
+            environment);
     return ErrorsPage.analysis(
-        ErrorsPage.LOOKUPS, description.toString(), adviceOnLoss(failures) + action, cause);
+        ErrorsPage.LOOKUPS,
+        description.toString(),
+        adviceOnLoss(failures) + action + ofMemory,
+        cause);
   }
 
   /** Secrets are read before keysets, so this is the first failure on a store that was emptied. */

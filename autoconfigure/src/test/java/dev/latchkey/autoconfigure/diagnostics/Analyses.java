@@ -8,6 +8,6 @@ public final class Analyses {
   private Analyses() {}
 
   public static FailureAnalysis of(Throwable failure) {
-    return new LatchkeyFailureAnalyzer().analyze(failure);
+    return new LatchkeyFailureAnalyzer(null).analyze(failure);
   }
 }

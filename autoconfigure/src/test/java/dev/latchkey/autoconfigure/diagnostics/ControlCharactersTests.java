@@ -16,7 +16,7 @@ class ControlCharactersTests {
     SecretValue value = SecretValue.keyValue("secret/db", Map.of("a\033[2J\nAction:", "x"), 1);
 
     FailureAnalysis analysis =
-        new LatchkeyFailureAnalyzer().analyze(catchThrowable(() -> value.get("password")));
+        new LatchkeyFailureAnalyzer(null).analyze(catchThrowable(() -> value.get("password")));
 
     assertThat(analysis.getDescription()).endsWith("(found a<U+001B>[2J<U+000A>Action:)");
   }
@@ -24,7 +24,7 @@ class ControlCharactersTests {
   @Test
   void showsThoseOfAnyOtherTextAsCodePoints() {
     FailureAnalysis analysis =
-        new LatchkeyFailureAnalyzer().analyze(new LatchkeyException("a\033", "b\007"));
+        new LatchkeyFailureAnalyzer(null).analyze(new LatchkeyException("a\033", "b\007"));
 
     assertThat(analysis.getDescription()).isEqualTo("a<U+001B>");
     assertThat(analysis.getAction()).startsWith("b<U+0007>");

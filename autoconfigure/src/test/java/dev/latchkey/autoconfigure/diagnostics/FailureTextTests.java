@@ -101,7 +101,7 @@ class FailureTextTests {
         .run(
             context -> {
               FailureAnalysis analysis =
-                  new LatchkeyFailureAnalyzer().analyze(context.getStartupFailure());
+                  new LatchkeyFailureAnalyzer(null).analyze(context.getStartupFailure());
               assertThat(analysis.getDescription())
                   .isEqualTo(
                       "There is no property latchkey.rotation.drian (from property source \"test\")");
@@ -138,7 +138,7 @@ class FailureTextTests {
     runner.run(
         context -> {
           FailureAnalysis analysis =
-              new LatchkeyFailureAnalyzer().analyze(context.getStartupFailure());
+              new LatchkeyFailureAnalyzer(null).analyze(context.getStartupFailure());
           assertThat(analysis).as(String.valueOf(context.getStartupFailure())).isNotNull();
           assertThat(analysis.getDescription()).startsWith(description);
           assertThat(Machine.text(analysis.getAction()))

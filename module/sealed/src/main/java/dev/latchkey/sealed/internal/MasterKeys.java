@@ -81,7 +81,7 @@ public final class MasterKeys {
       return keys.get();
     } catch (LatchkeyException ex) {
       throw new LatchkeyException(
-          "%s needs master key %s. %s".formatted(subject, id, ex.getMessage()), ex.action());
+          "%s needs master key %s. %s".formatted(subject, id, ex.getMessage()), ex.action(), ex);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MasterKeyProperty;
 import dev.latchkey.property.internal.MasterKeyText;
+import dev.latchkey.property.internal.MissingSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +113,7 @@ public final class SealedSettings {
       return MasterKeys.parse(new CredentialFile(file, "master key").read(), "the file " + file);
     } catch (IOException ex) {
       String finding = Files.notExists(file) ? "does not exist" : "cannot be read";
-      throw new LatchkeyException(
+      throw new MissingSettingException(
           "The master key file %s %s"
               .formatted(file, Files.isDirectory(file) ? "is a directory" : finding),
           "Mount the key there as a file that this user may read, or correct %s."

@@ -4,6 +4,7 @@ import static dev.latchkey.vault.autoconfigure.LatchkeyVaultProperties.PREFIX;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.MissingSettingException;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.shell.VaultRoute;
 import java.time.Duration;
@@ -45,14 +46,14 @@ final class Settings {
       VaultRoute route,
       ConfigurableEnvironment environment) {
     if ("".equals(address(environment))) {
-      throw new LatchkeyException(
+      throw new MissingSettingException(
           EffectiveProperty.withOrigin(
               "latchkey.vault.uri is set, but empty", PREFIX + ".uri", environment),
           "Set the variable that it refers to. To use the embedded store instead, set"
               + " latchkey.store.type=file.");
     }
     if (!StringUtils.hasText(properties.uri())) {
-      throw new LatchkeyException(
+      throw new MissingSettingException(
           "latchkey.vault.uri is not set, but %s requires it".formatted(requiredBy),
           "Set it to the server's address, such as https://vault.example.org:8200.");
     }
@@ -80,7 +81,7 @@ final class Settings {
     try {
       return environment.getProperty(PREFIX + ".uri");
     } catch (PlaceholderResolutionException ex) {
-      throw new LatchkeyException(
+      throw new MissingSettingException(
           EffectiveProperty.withOrigin(
               "latchkey.vault.uri refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),
               PREFIX + ".uri",

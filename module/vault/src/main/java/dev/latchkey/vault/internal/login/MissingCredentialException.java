@@ -1,9 +1,9 @@
 package dev.latchkey.vault.internal.login;
 
-import dev.latchkey.LatchkeyException;
+import dev.latchkey.property.internal.MissingSettingException;
 
 /** The credential of the configured login is not on this machine, or is not readable. */
-public final class MissingCredentialException extends LatchkeyException {
+public final class MissingCredentialException extends MissingSettingException {
 
   private static final long serialVersionUID = 1L;
 

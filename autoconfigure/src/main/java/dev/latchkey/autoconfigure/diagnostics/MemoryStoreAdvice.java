@@ -1,0 +1,78 @@
+package dev.latchkey.autoconfigure.diagnostics;
+
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.AccessRefusedException;
+import dev.latchkey.internal.Causes;
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.MissingSettingException;
+import dev.latchkey.secret.AbsentSecretException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+
+/**
+ * Offers the memory store to a test that lacks its store, and explains that store to an application
+ * that has inherited it from tests. Only tests are offered it, since it loses every key.
+ */
+final class MemoryStoreAdvice {
+
+  private static final String STORE = "latchkey.store.type";
+
+  private static final String FOR_TESTS =
+      """
+      To run tests without this store, give them the memory store: set latchkey.store.type=memory in
+      src/test/resources/config/application.properties. There, a missing secret becomes a random text.
+      A rotating secret, or the password of a real database, needs a value: see Latchkey's docs/reference/testing.md.\
+      """;
+
+  private MemoryStoreAdvice() {}
+
+  /**
+   * Returns a paragraph to append to an action, or an empty text.
+   *
+   * @param environment null if startup fails before there is a context
+   * @param isOfStore false if the failure is known to concern only other sources of secrets
+   */
+  static String after(
+      List<? extends Throwable> failures, boolean isOfStore, @Nullable Environment environment) {
+    if (!(environment instanceof ConfigurableEnvironment known)) {
+      return "";
+    }
+    List<Throwable> causes = failures.stream().flatMap(Causes::of).toList();
+    boolean isAbsent = causes.stream().anyMatch(AbsentSecretException.class::isInstance);
+    // unlike the environment, this tolerates a placeholder without a value
+    boolean isInMemory = EffectiveProperty.text(STORE, known).equalsIgnoreCase("memory");
+    if (InMemory.isTestWithAnyStore(known)) {
+      boolean isOutOfReach =
+          isOfStore
+              && namesStore(known)
+              && causes.stream().anyMatch(MemoryStoreAdvice::blocksAccess);
+      return !isInMemory && (isAbsent || isOutOfReach) ? "\n\n" + FOR_TESTS : "";
+    }
+    return isInMemory && isAbsent && isOfStore
+        ? """
+
+
+        %s selects the memory store, which starts empty.
+        If that setting is meant for tests, as with spring-boot:test-run, override it for this run. For the
+        embedded store, set the environment variable LATCHKEY_STORE_TYPE=file.\
+        """
+            .formatted(EffectiveProperty.withOrigin(STORE + "=memory", STORE, known))
+        : "";
+  }
+
+  /** Returns whether a store is configured. The default one needs no server and no credential. */
+  private static boolean namesStore(Environment environment) {
+    return Stream.of(STORE, "latchkey.vault.uri", "latchkey.sealed-file")
+        .anyMatch(each -> EffectiveProperty.find(each, environment).isPresent());
+  }
+
+  private static boolean blocksAccess(Throwable cause) {
+    return cause instanceof StoreUnavailableException
+        || cause instanceof AccessRefusedException
+        || cause instanceof MissingSettingException;
+  }
+}
