@@ -12,6 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -254,6 +256,68 @@ class InitCommandTests {
     assertThat(init(FIRST, 0)).contains("the profile dev gets no store");
 
     assertThat(loaded("dev", MAIN)).doesNotContainKey(STORE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application.properties, spring.application.name=shop",
+    "application.yml, spring.application.name: shop",
+    "application.yml, spring.profiles.active: dev",
+    "application.properties, latchkey.store.type=file"
+  })
+  void printsTheLinesForTestsThatKeepTheEmbeddedStore(String file, String line) throws IOException {
+    project.resource(file, line).file(".latchkey/.gitignore", "*");
+
+    String printed = init(FIRST, 0);
+
+    assertThat(project.directory().resolve(TEST)).doesNotExist();
+    addLinesOf(printed);
+    assertThat(loaded("", TEST, MAIN))
+        .containsEntry(STORE, "memory")
+        .containsEntry("latchkey.store.memory.same-keys", "true");
+    assertThat(init(FIRST, 0)).doesNotContain("tests keep using");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "src/test/resources/application.properties, latchkey.store.type=memory",
+    "src/test/java/ShopTests.java, class ShopTests { static VaultContainer<?> vault; }",
+    "src/main/resources/application-test.properties, latchkey.store.type=jdbc",
+    "src/main/resources/application-test.properties, latchkey.vault.uri=http://127.0.0.1:8200"
+  })
+  void printsNoLinesForTestsWithAnotherStore(String file, String text) throws IOException {
+    project.file(file, text).file(".latchkey/.gitignore", "*");
+
+    assertThat(init(FIRST, 0)).doesNotContain("tests keep using");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application-dev.properties, latchkey.keysets.orders.template=AES256_GCM, false",
+    "application-dev.yml, latchkey.keysets.orders.template: AES256_GCM, false",
+    "application-dev.yml, latchkey.keysets.orders.template: AES256_GCM, true"
+  })
+  void printsTheLineForADevelopmentProfileThatGetsNoStore(
+      String file, String line, boolean isActive) throws IOException {
+    project
+        .resource(file, line + "\n")
+        .resource("application.properties", isActive ? "spring.profiles.active=dev" : NAME);
+
+    addLinesOf(init(FIRST, 0));
+
+    assertThat(loaded("dev", MAIN)).containsEntry(STORE, "file");
+    assertThat(loaded("", TEST, MAIN)).containsEntry(STORE, "memory");
+    assertThat(init(FIRST, 0)).doesNotContain("Warning: the profile dev", "Warning: tests");
+  }
+
+  /** Appends the lines that follow the name of a file, as the user would. */
+  private void addLinesOf(String printed) throws IOException {
+    Matcher advice = Pattern.compile("to (src/\\S+):\n\n((?: {4}.*\n)+)").matcher(printed);
+    while (advice.find()) {
+      Path file = project.directory().resolve(advice.group(1));
+      String before = Files.exists(file) ? Files.readString(file) : "";
+      project.file(advice.group(1), before + advice.group(2).replace("    ", ""));
+    }
   }
 
   @Test

@@ -46,7 +46,11 @@ record LocalStores(Project project, Profile deployed) {
   List<String> addTo(NewProperties properties) throws IOException {
     Optional<Profile> withoutStore = development().filter(each -> !each.namesStore());
     Optional<Profile> development = withoutStore.filter(each -> !mayHaveStore(each));
-    addForTests(properties, List.of(deployed.name(), development.map(Profile::name).orElse("")));
+    List<String> warnings =
+        addForTests(
+            properties,
+            List.of(deployed.name(), development.map(Profile::name).orElse("")),
+            withoutStore.map(Profile::name).orElse(""));
     if (development.isPresent()) {
       Profile profile = development.get();
       properties.add(profile.name(), STORE, "file");
@@ -54,12 +58,19 @@ record LocalStores(Project project, Profile deployed) {
         properties.add(profile.name(), OWNER, profile.application(project.directory()));
       }
     }
-    return withoutStore.filter(this::mayHaveStore).stream()
-        .map(
-            each ->
-                "the profile %s gets no store, since a variable may name one. To start the jar on your machine, add --latchkey.store.type=file."
-                    .formatted(each.name()))
-        .toList();
+    if (withoutStore.isPresent() && development.isEmpty()) {
+      NewProperties.Place place = properties.place(withoutStore.get().name());
+      warnings.add(
+          0,
+          """
+          the profile %s gets no store, since a variable may name one. If developers start that profile
+          without such a variable, the jar does not start. In that case, add this line to %s:
+
+              %s
+          """
+              .formatted(withoutStore.get().name(), place, place.line(STORE, "file")));
+    }
+    return warnings;
   }
 
   /**
@@ -154,17 +165,25 @@ record LocalStores(Project project, Profile deployed) {
   }
 
   /**
+   * Returns warnings with the lines that only the user can decide to add.
+   *
    * @param changed the profiles that get a store, which would take precedence in tests that have
    *     them active
+   * @param development the profile that gets a store now, or perhaps from the user
    */
-  private void addForTests(NewProperties properties, List<String> changed) throws IOException {
+  private List<String> addForTests(
+      NewProperties properties, List<String> changed, String development) throws IOException {
     List<TextFile> tests = testFiles();
+    List<String> warnings = new ArrayList<>();
     if (tests.stream().anyMatch(LocalStores::namesOtherStore)) {
-      return;
+      return warnings;
     }
     if (!hasMemory(tests, "")) {
       if (testsInheritStore()) {
-        return;
+        if (testsUseEmbeddedStore()) {
+          warnings.add(offerMemory(properties, List.of(deployed.name(), development)));
+        }
+        return warnings;
       }
       properties.addForTests(null, STORE, MEMORY);
       if (tests.stream()
@@ -174,17 +193,61 @@ record LocalStores(Project project, Profile deployed) {
       }
     }
     for (String each : activeByDefault()) {
-      if (changed.contains(each) && !namesStore(each) && !hasMemory(tests, "-" + each)) {
+      if (namesStore(each) || hasMemory(tests, "-" + each)) {
+        continue;
+      }
+      if (changed.contains(each)) {
         properties.addForTests(each, STORE, MEMORY);
+      } else if (each.equals(development)) {
+        warnings.add(
+            "tests have the profile %s active too. If you give that profile a store, also add to %s"
+                .formatted(each, linesForTests(properties.placeForTests(each))));
       }
     }
+    return warnings;
+  }
+
+  /** The file of a profile outranks the main file of the tests, so it needs a counterpart there. */
+  private String offerMemory(NewProperties properties, List<String> changed) throws IOException {
+    NewProperties.Place place = properties.placeForTests(null);
+    StringBuilder text =
+        new StringBuilder(
+            """
+            tests keep using the embedded store, since they may need its secrets, such as the password of a
+            local database. Other clones and CI do not have that store. To give tests keys in memory, and a random text
+            for each missing secret, add to %s    %s
+            """
+                .formatted(linesForTests(place), place.line(SAME_KEYS, "true")));
+    for (Profile each : profilesOfTests()) {
+      if (each.owns(STORE) || changed.contains(each.name())) {
+        text.append(
+            "\nFor tests with the profile %s, also add to %s"
+                .formatted(each.name(), linesForTests(properties.placeForTests(each.name()))));
+      }
+    }
+    return text.toString();
+  }
+
+  private static String linesForTests(NewProperties.Place place) {
+    return "%s:\n\n    %s\n".formatted(place, place.line(STORE, MEMORY));
   }
 
   /** Without any property, tests use the embedded store of the project. */
   private boolean testsInheritStore() {
     return Files.exists(project.embeddedStore(deployed.shared()))
-        || Stream.concat(activeByDefault().stream(), Stream.of("default", "test"))
-            .anyMatch(this::namesStore);
+        || profilesOfTests().stream().anyMatch(Profile::namesStore);
+  }
+
+  private boolean testsUseEmbeddedStore() {
+    return profilesOfTests().stream()
+        .noneMatch(it -> it.has(Profile.VAULT) || !it.text(STORE).matches("(?i)|file"));
+  }
+
+  private List<Profile> profilesOfTests() {
+    return Stream.concat(activeByDefault().stream(), Stream.of("default", "test"))
+        .distinct()
+        .flatMap(each -> Profile.ifReadable(project, each).stream())
+        .toList();
   }
 
   private boolean namesStore(String profile) {

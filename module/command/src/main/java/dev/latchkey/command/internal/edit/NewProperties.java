@@ -119,8 +119,13 @@ public final class NewProperties {
 
   /** Adds a property that only tests see. */
   public void addForTests(@Nullable String profile, String name, String value) throws IOException {
+    addTo(placeForTests(profile), name, value);
+  }
+
+  /** Returns the file for properties that only tests see. */
+  public Place placeForTests(@Nullable String profile) throws IOException {
     Optional<String> own = existing(TEST_FOLDERS, profile);
-    insert(own.isPresent() ? own.get() : unused(TEST + "config/", profile), null, name, value);
+    return new Place(own.isPresent() ? own.get() : unused(TEST + "config/", profile), null);
   }
 
   /** Whether the tests have a file with the name of the main file, and so do not see that file. */
