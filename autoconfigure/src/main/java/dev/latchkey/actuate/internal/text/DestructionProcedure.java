@@ -24,7 +24,7 @@ public final class DestructionProcedure {
     List<ErasureStep> steps = new ArrayList<>();
     steps.add(
         new ErasureStep(
-            "Once the key is retired, re-encrypt the data that it still protects. Latchkey cannot see whether backups, data that your own code encrypts, tokens or other applications still need the key.",
+            "Once the key is retired, re-encrypt the data that it still protects. Latchkey cannot check whether backups, data that your own code encrypts, tokens or other applications still need the key.",
             keyset.data().stream().anyMatch(KeysetStatus.Data::reencryptable)
                 ? List.of(request.apply(Request.reencrypt()))
                 : List.of()));
