@@ -468,9 +468,12 @@ final class CheckCommand implements Callable<Integer> {
     }
     String general = Shell.command("`latchkey secret put %s %s`", path, field);
     String complete = "`%s`".formatted(put);
+    // Vault's own `kv put` replaces a whole path, so the one for a second field would drop the
+    // first
+    boolean canPut = reference.prefix().equals(SecretReference.VAULT) && source.mayWrite(path);
     return source
         .howToWrite(path, field, isNew)
-        .map(text -> text.replace(general, complete))
+        .map(text -> canPut ? "Write it: %s.".formatted(complete) : text.replace(general, complete))
         .orElse("Write it to the %s.".formatted(source.description()));
   }
 }
