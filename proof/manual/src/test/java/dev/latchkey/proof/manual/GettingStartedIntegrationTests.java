@@ -103,13 +103,13 @@ class GettingStartedIntegrationTests {
   }
 
   /** Does what the script does after it has built Latchkey. */
-  private static String addTo(Shop shop) throws IOException {
+  static String addTo(Path home, Path directory) throws IOException {
     String lines = Files.readString(Path.of("../../proof/release/lines/maven.md"));
-    Path file = shop.home.resolve("lines");
+    Path file = home.resolve("lines");
     Files.writeString(file, lines.replace("@latchkey@", "0.1.0-M14-g1a2b3c4d"));
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
-    String project = shop.project.toString();
+    String project = directory.toString();
     assertThat(AddTo.run(writer, writer, file.toString(), project, project)).isZero();
     return output.toString();
   }
@@ -124,7 +124,7 @@ class GettingStartedIntegrationTests {
 
   private static String run(Shop shop, String command) throws Exception {
     if (command.equals("./add-to ../shop --apply")) {
-      return addTo(shop);
+      return addTo(shop.home, shop.project);
     }
     if (command.startsWith(RUN)) {
       String arguments =

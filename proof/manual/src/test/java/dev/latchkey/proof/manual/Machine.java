@@ -31,6 +31,8 @@ final class Machine implements AutoCloseable {
   private final List<Path> logs = new CopyOnWriteArrayList<>();
   private final List<Process> processes = new CopyOnWriteArrayList<>();
 
+  private int port;
+
   Machine(Path home) throws IOException {
     this.home = home;
     this.directory = Files.createDirectories(home.resolve("shop"));
@@ -61,7 +63,7 @@ final class Machine implements AutoCloseable {
                 JarLauncher.class.getName()));
   }
 
-  private static String words(ProcessBuilder java) {
+  static String words(ProcessBuilder java) {
     return "'" + String.join("' '", java.command()) + "'";
   }
 
@@ -85,7 +87,7 @@ final class Machine implements AutoCloseable {
   RestClient serve(String line) throws IOException {
     Path log = Files.createTempFile(home, "log", ".txt");
     logs.add(log);
-    int port = BaoServer.freePort();
+    port = BaoServer.freePort();
     Process process =
         launch("exec %s --server.address=127.0.0.1 --server.port=%s".formatted(line, port), log);
     Awaitility.await()
@@ -94,6 +96,11 @@ final class Machine implements AutoCloseable {
     System.out.println("$ " + line + "\n" + Files.readString(log));
     assertThat(log).content().contains("Started Shop").doesNotContain("ERROR");
     return RestClient.create("http://127.0.0.1:" + port);
+  }
+
+  /** The port of the application that was started last. */
+  int port() {
+    return port;
   }
 
   /** The log of the application that was started last. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -40,15 +41,28 @@ final class Sources {
   }
 
   static Path compile(Path project, String output) throws IOException {
-    Path classes = Files.createDirectories(project.resolve(output));
+    return compile(project.resolve(output), List.of("main"), project);
+  }
+
+  /** Returns the directory of the tests' classes, which has the main classes too. */
+  static Path compileTests(Path project) throws IOException {
+    return compile(project.resolve("target/test-classes"), List.of("main", "test"), project);
+  }
+
+  private static Path compile(Path output, List<String> sets, Path project) throws IOException {
+    Path classes = Files.createDirectories(output);
     List<String> options = List.of("-proc:none", "-parameters", "-d", classes.toString());
     StringWriter errors = new StringWriter();
-    try (Stream<Path> files = Files.list(project.resolve("src/main/java/shop"))) {
-      var sources = FILES.getJavaFileObjectsFromPaths(files.toList());
-      assertThat(COMPILER.getTask(errors, FILES, null, options, null, sources).call())
-          .as("%s", errors)
-          .isTrue();
+    List<Path> paths = new ArrayList<>();
+    for (String each : sets) {
+      try (Stream<Path> files = Files.list(project.resolve("src/%s/java/shop".formatted(each)))) {
+        files.forEach(paths::add);
+      }
     }
+    var sources = FILES.getJavaFileObjectsFromPaths(paths);
+    assertThat(COMPILER.getTask(errors, FILES, null, options, null, sources).call())
+        .as("%s", errors)
+        .isTrue();
     return classes;
   }
 }

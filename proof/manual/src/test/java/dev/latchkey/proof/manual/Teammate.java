@@ -1,0 +1,117 @@
+package dev.latchkey.proof.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.test.internal.ClassArchive;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+import org.springframework.web.client.RestClient;
+
+/**
+ * A clone of the project on a machine of its own. Git and the command run as they are typed, and a
+ * line for Maven starts the process that its goal would start.
+ */
+final class Teammate implements AutoCloseable {
+
+  private static final String RUN = "mvn -q spring-boot:run";
+
+  private static final Pattern PUT = Pattern.compile("latchkey secret put [^`\n]+");
+
+  final Path home;
+  final Machine machine;
+  final ExistingProject project;
+
+  /** The output of all commands. */
+  final StringBuilder printed = new StringBuilder();
+
+  Teammate(Path home) throws IOException {
+    this.home = home;
+    this.machine = new Machine(home);
+    this.project = new ExistingProject(machine.directory);
+    Files.writeString(home.resolve(".gitconfig"), "[user]\nname=Test\nemail=test@example.org\n");
+  }
+
+  /** Runs each line, and returns the output. No line may fail. */
+  String type(String lines) throws Exception {
+    StringBuilder output = new StringBuilder();
+    for (String each : lines.lines().toList()) {
+      output.append(type(each, 0));
+    }
+    return output.toString();
+  }
+
+  String type(String line, int expectedCode) throws Exception {
+    String output = machine.type(withoutMaven(line), expectedCode);
+    printed.append(output);
+    return output;
+  }
+
+  /** Starts the application, and returns a client for it. */
+  RestClient serve(String line) throws IOException {
+    return machine.serve(withoutMaven(line));
+  }
+
+  /**
+   * Runs a {@code check} that finds secrets missing, and each {@code secret put} that it prints.
+   */
+  void storeWhatIsMissing(String check, Map<String, String> values) throws Exception {
+    List<String> stored = new ArrayList<>();
+    for (String put : PUT.matcher(type(check, 1)).results().map(it -> it.group()).toList()) {
+      List<String> fields = Stream.of(put.split(" ", -1)).filter(values::containsKey).toList();
+      Files.write(home.resolve("typed"), fields.stream().map(values::get).toList());
+      type(put + " < ~/typed");
+      stored.addAll(fields);
+    }
+    assertThat(stored).containsExactlyInAnyOrderElementsOf(values.keySet());
+    assertThat(type(check)).doesNotContain("PROBLEM");
+  }
+
+  void commit() throws Exception {
+    type("git add -A && git commit -q -m 'Follow the guide'");
+  }
+
+  void pull(Teammate author) throws Exception {
+    type("git init -q && git pull -q --ff-only '%s'".formatted(author.machine.directory));
+  }
+
+  private String withoutMaven(String line) throws IOException {
+    if (line.startsWith("mvn -q latchkey:")) {
+      return line.replace("mvn -q latchkey:", "latchkey ")
+          .replace("-Dapply", "--apply")
+          .replaceFirst("\"-Dargs=(.*?)\"", "$1")
+          .replaceFirst("(.*) (\"-D.*\")", "JDK_JAVA_OPTIONS=$2 $1");
+    }
+    if (!line.startsWith("mvn ")) {
+      return line;
+    }
+    project.build();
+    if (line.startsWith(RUN)) {
+      return java("target/classes", "shop.Shop")
+          + line.substring(RUN.length()).replaceFirst("\"-Dspring-boot.run.arguments=(.*)\"", "$1");
+    }
+    if (line.equals("mvn compile")) {
+      return "true";
+    }
+    assertThat(line).isIn("mvn test", "mvn package");
+    FileSystemUtils.copyRecursively(
+        machine.directory.resolve("src/test/resources"), Sources.compileTests(machine.directory));
+    return java("target/test-classes:target/classes", TestLauncher.class.getName());
+  }
+
+  private String java(String classes, String main) {
+    return Machine.words(
+        ClassArchive.java("-Duser.home=" + home, "-cp", classes + ":" + Shop.libraries(), main));
+  }
+
+  @Override
+  public void close() {
+    machine.close();
+  }
+}
