@@ -31,6 +31,18 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- The comparison with the last release runs the plugin's classes in Maven. -->
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-maven-plugin</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-test-support</artifactId>

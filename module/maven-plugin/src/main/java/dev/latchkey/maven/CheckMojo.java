@@ -63,7 +63,7 @@ final class CheckMojo extends CommandMojo {
     out.flush();
     if (checked.isEmpty()) {
       throw new MojoFailureException(
-          "latchkey check has checked nothing, since no selected application uses Latchkey. Select one that does, or name its store, as with the variable LATCHKEY_VAULT_URI.");
+          "latchkey check has checked nothing, since it has skipped each module. Select an application that uses Latchkey, or name its store, as with the variable LATCHKEY_VAULT_URI.");
     }
     if (!failed.isEmpty()) {
       throw new MojoFailureException("latchkey check failed for " + modules.names(failed));

@@ -3,6 +3,7 @@ package dev.latchkey.command.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.test.BaoServer;
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +64,63 @@ class CommandComparison {
     assertThat(seen)
         .anyMatch(it -> it.startsWith("secret in Vault"))
         .anyMatch(it -> it.startsWith("secret in prod.sealed"));
+  }
+
+  @Test
+  void goalsDifferFromTheReleaseOnlyAsIntended(@TempDir Path directory) throws Exception {
+    GoalResults results = new GoalResults(directory.resolve("home"), BaoServer.shared());
+    InstalledPlugin release = plugin(System.getProperty("checkout"), directory.resolve("release"));
+    InstalledPlugin newer =
+        plugin(System.getProperty("checkout.newer"), directory.resolve("newer"));
+    List<String> differences = new ArrayList<>();
+    for (MavenBuilds build : MavenBuilds.values()) {
+      Set<String> before = results.of(build, release);
+      Set<String> after = results.of(build, newer);
+      for (String each : new TreeSet<>(Stream.concat(before.stream(), after.stream()).toList())) {
+        String sign = !after.contains(each) ? "-" : before.contains(each) ? " " : "+";
+        String line = "%s %s: %s".formatted(sign, build, each);
+        report.add(line);
+        if (!sign.isBlank()) {
+          differences.add(line);
+        }
+      }
+    }
+    Files.write(Path.of("target/goal-comparison.txt"), report);
+
+    List<String> intended =
+        IntendedDifference.OF_GOALS.stream().flatMap(it -> it.lines().stream()).toList();
+    assertThat(differences)
+        .as("differences that IntendedDifference does not list")
+        .allMatch(it -> intended.stream().anyMatch(it::matches));
+    assertThat(intended)
+        .as("listed, but not found")
+        .allMatch(line -> differences.stream().anyMatch(it -> it.matches(line)));
+    // two plugins that fail alike would prove nothing
+    assertThat(report)
+        .contains(
+            "  LIBRARY_WITH_VAULT: migrate prints: Wrote secret/core",
+            "  LIBRARY_ALONE: creates core/.latchkey",
+            "  LIBRARY_WITH_MAIN_CLASS: creates core/.latchkey",
+            "  GATEWAY_WITH_VAULT: check exits with 0",
+            "  GATEWAY_WITH_DEPENDENCY: policy exits with 1");
+  }
+
+  /** Installs the plugin of a checkout, or of this build. */
+  private static InstalledPlugin plugin(@Nullable String checkout, Path directory)
+      throws Exception {
+    Path repository = Files.createDirectories(directory.resolve("repository"));
+    List<Path> command = new ArrayList<>();
+    if (checkout == null) {
+      Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+          .forEach(it -> command.add(Path.of(it)));
+      return InstalledPlugin.of(Path.of("../.."), command, repository);
+    }
+    try (URLClassLoader classes = LoadedCommand.unpack(Path.of(checkout), directory)) {
+      for (URL each : classes.getURLs()) {
+        command.add(Path.of(each.toURI()));
+      }
+    }
+    return InstalledPlugin.of(Path.of(checkout), command, repository);
   }
 
   /** This build, or the release in {@code -Dcheckout.newer}. */

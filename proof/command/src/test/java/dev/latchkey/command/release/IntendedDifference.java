@@ -12,6 +12,41 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
 
   static final List<IntendedDifference> ALL = List.of();
 
+  /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
+  static final List<IntendedDifference> OF_GOALS =
+      List.of(
+          ofGoals(
+              "migrate leaves a library alone, and the applications print its recipe",
+              "- LIBRARY: (creates core/.latchkey|migrate prints: Wrote secret/core|file core/.*vault@.*)",
+              "\\+ LIBRARY: file core/.*: db.password=Zk48qLp2-db",
+              "\\+ LIBRARY(_AFTER_INIT)?: migrate prints: Skipped core",
+              "\\+ LIBRARY(_AFTER_INIT)?: migrate prints: -Dargs=put secret/shared/shop/core db.password.*",
+              "- LIBRARY_AFTER_INIT: (migrate exits with 1|file apps/web/.*: mail.password=Zk48qLp2-mail)",
+              "\\+ LIBRARY_AFTER_INIT: migrate (exits with 0|prints: Wrote secret/web)",
+              "\\+ LIBRARY_AFTER_INIT: file apps/web/.*: mail.password=..vault@secret/web#mail.password."),
+          ofGoals(
+              "The goals skip an application without Latchkey",
+              "- (GATEWAY|GATEWAY_AND_POLICY|CONFIGURED_ROOT): (check|policy) exits with 1",
+              "\\+ (GATEWAY|GATEWAY_AND_POLICY|CONFIGURED_ROOT): (check|policy) exits with 0",
+              "\\+ GATEWAY(_AND_POLICY)?: (check|policy) prints: Skipped apps/api",
+              "\\+ GATEWAY_AND_POLICY: policy prints: path .*",
+              "\\+ CONFIGURED_ROOT: check prints: Skipped apps/web",
+              "\\+ CONFIGURED_ROOT_AND_REFERENCE: check prints: add -N"),
+          ofGoals(
+              "check covers or names an application that another module uses",
+              "\\+ \\w+: check prints: Checked: .*",
+              "\\+ USED_APPLICATION: check prints: Skipped apps/api",
+              "- USED_APPLICATION_WITH_\\w+: check exits with 0",
+              "\\+ USED_APPLICATION_WITH_\\w+: check (exits with 1|prints: PROBLEM dir@#api:)"),
+          ofGoals(
+              "migrate needs no store if no secret moves",
+              "- SPRING_CLOUD_VAULT: (migrate exits with 1|file .*: spring.c.*vault.*)",
+              "\\+ SPRING_CLOUD_VAULT: (migrate exits with 0|migrate prints: path .*|file .*latchkey.*)"));
+
+  private static IntendedDifference ofGoals(String reason, String... lines) {
+    return new IntendedDifference(reason, project -> false, List.of(lines));
+  }
+
   boolean explains(SeededProject project, String difference) {
     return projects.test(project) && lines.stream().anyMatch(difference::matches);
   }
