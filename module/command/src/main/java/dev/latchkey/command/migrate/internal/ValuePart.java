@@ -25,7 +25,7 @@ record ValuePart(String value, int start, int end) {
     return value.substring(0, start) + reference + value.substring(end);
   }
 
-  /** Returns whether the part is all that the value resolves to, if only through defaults. */
+  /** Returns whether the value resolves to this part alone, if only through defaults. */
   boolean isWhole() {
     return isOnlyReference(replacedBy(REFERENCE_TEXT).strip());
   }
