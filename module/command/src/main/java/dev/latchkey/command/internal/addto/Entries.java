@@ -108,7 +108,7 @@ record Entries(Element lines) {
     for (Pom pom : base.equals(build.top()) ? family : List.<Pom>of()) {
       addFolder(pom, pom.equals(base));
     }
-    // Whoever depends on a module must resolve the imports of its parents, and has no folder
+    // Another team that uses a module must resolve the imports of its parents, but has no folder
     boolean needsStarter = !isParent && !hasStarter(lineage);
     for (Pom pom : family) {
       if ((hasStarter(List.of(pom)) || (needsStarter && pom.equals(named)))
