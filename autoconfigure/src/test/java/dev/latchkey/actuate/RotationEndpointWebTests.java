@@ -129,7 +129,8 @@ class RotationEndpointWebTests {
             "Keyset orders: the active key %s is compromised. Resolve the failure of its store or KMS first, which can hold back the replacement.",
             key);
     assertThat(troubled.at("/attention/1").asString())
-        .isEqualTo("Keyset orders: The store is out. Wait.");
+        .isEqualTo(
+            "Keyset orders: The store is out. Wait. New instances may not start during the outage, so restarts should wait.");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.latchkey.internal.problem;
 
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a lease or a certificate whose renewal has failed.
@@ -10,17 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param hasPassed whether it has expired, by the clock of its owner
  */
 public record Expiry(String what, Instant at, boolean hasPassed) {
-
-  /** Returns the remedy for credentials that are rejected because they have expired. */
-  public static Remedy remedy(@Nullable Problem failedRenewal) {
-    Outage outage = failedRenewal == null ? null : failedRenewal.outage();
-    return Remedy.act(
-        outage == null
-            ? Text.of("Remove the cause of its failed renewal. Latchkey keeps retrying.")
-            : Text.of(
-                "Resolve the outage that prevents its renewal: %s. Latchkey then replaces it without a restart.",
-                outage.text()));
-  }
 
   Text sentence() {
     return hasPassed

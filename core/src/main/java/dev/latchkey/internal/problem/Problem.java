@@ -69,6 +69,17 @@ public record Problem(
         : new Problem(subject, kind, finding, remedy, new Outage(outage.text(), expiry), inLog);
   }
 
+  /** Returns the remedy for credentials that are rejected because they have expired. */
+  public static Remedy remedyAfterExpiry(@Nullable Problem failedRenewal) {
+    Outage outage = failedRenewal == null ? null : failedRenewal.outage();
+    return Remedy.act(
+        outage == null
+            ? Text.of("Remove the cause of its failed renewal. Latchkey keeps retrying.")
+            : Text.of(
+                "Resolve the outage that prevents its renewal: %s. Latchkey then replaces it without a restart.",
+                outage.text()));
+  }
+
   public Severity severity() {
     return kind.severity();
   }

@@ -203,7 +203,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
             it ->
                 SecretProblems.REJECTED
                     .of("its lease expired at %s, so %s", it.at(), rejection.finding())
-                    .with(Expiry.remedy(events.problem())))
+                    .with(Problem.remedyAfterExpiry(events.problem())))
         .orElse(rejection);
   }
 

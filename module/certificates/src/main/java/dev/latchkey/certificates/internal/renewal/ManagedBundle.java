@@ -192,7 +192,7 @@ final class ManagedBundle {
         problems.add(
             CERTIFICATE_REJECTED
                 .of("expired at %s, and peers reject it", expiry.at())
-                .with(Expiry.remedy(failure)));
+                .with(Problem.remedyAfterExpiry(failure)));
       }
       if (failure != null) {
         problems.add(failure);
