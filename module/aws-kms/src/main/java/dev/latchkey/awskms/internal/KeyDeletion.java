@@ -61,7 +61,7 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
         regions(found).map(region -> command(keys, key, region)).toList());
   }
 
-  /** Asks an operator to run commands that delete a KMS key. */
+  /** Asks an operator to delete a KMS key, and names the risk of that. */
   static OperatorNeededException needed(String what, List<String> commands) {
     OperatorNeededException needed = new OperatorNeededException(what, commands);
     return Remedy.of(needed).risking(OTHER_USERS).failure(fix -> needed);
@@ -91,7 +91,7 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
     if (onTrust) {
       return "KMS key %s: reported as deleted, but not verified, since %s.".formatted(key, why);
     }
-    throw new OperatorNeededException(
+    throw needed(
         "KMS key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true (--latchkey.force=true)"
             .formatted(key, why),
         where.isEmpty()

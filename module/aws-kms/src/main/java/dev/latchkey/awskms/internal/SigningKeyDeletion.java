@@ -57,7 +57,7 @@ record SigningKeyDeletion(SigningRequests requests, SigningKeyCatalog catalog) {
             .formatted(key, why);
     throw KmsKeyName.region(key.reference()).isEmpty()
         ? new OperatorNeededException(what, "Delete it in the KMS that holds it.")
-        : new OperatorNeededException(what, List.of(command(key.reference())));
+        : KeyDeletion.needed(what, List.of(command(key.reference())));
   }
 
   private static String command(String arn) {

@@ -10,6 +10,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -271,6 +272,23 @@ class AwsSigningKeysIntegrationTests extends SigningKeysContract {
         .hasMessageContaining("must be deleted");
     aws.refuse("DescribeKey", "AccessDeniedException");
     assertThatThrownBy(() -> keys.destroy(TOKENS, key, List.of())).hasMessageContaining("denies");
+  }
+
+  @Test
+  void namesCloudTrailBesideEachCommandThatDeletesAKey() {
+    SigningKey own = keys.create(TOKENS, ES256);
+    SigningKey elsewhere =
+        new SigningKey(own.reference().replace("eu-west-1", "us-east-1"), ES256, own.publicKey());
+
+    for (SigningKey key : List.of(own, elsewhere)) {
+      Remedy remedy =
+          Remedy.of(
+              catchThrowableOfType(
+                  OperatorNeededException.class, () -> keys.destroy(TOKENS, key, List.of())));
+
+      assertThat(remedy.toString()).contains("schedule-key-deletion");
+      assertThat(remedy.risks()).singleElement().asString().contains("CloudTrail");
+    }
   }
 
   @ParameterizedTest
