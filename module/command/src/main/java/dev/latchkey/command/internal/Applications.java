@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Judges which modules of a build are applications. {@link ModuleSetup} says whether an application
  * uses Latchkey.
  *
- * <p>A library often keeps a main class and a configuration from its generator, so the answer is a
+ * <p>A library often keeps a main class and a configuration from its generator, so the result is a
  * guess. {@link #all()} takes such a module for a library, since a wrong application would fail a
  * check. The methods for {@code init} and {@code migrate} never omit a module with a main class.
  */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * Says how a module is set up, before a subcommand runs for it. It opens no store and prints
- * nothing. If the configuration cannot be read, each answer is no, and the subcommand says why.
+ * nothing. If the configuration cannot be read, the result is no, and the subcommand says why.
  */
 public final class ModuleSetup {
 
