@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -82,6 +83,21 @@ class MemoryStoreAdviceTests {
     assertThat(output).contains(OFFER).doesNotContain(EXPLANATION);
 
     startTest(InMemory.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "latchkey.store.type=file, application",
+    "spring.profiles.active=dev, application",
+    "'spring.profiles.active=dev,local;latchkey.store.type=file', application-local"
+  })
+  void namesAFileThatOutranksTheChosenStore(String lines, String file, CapturedOutput output)
+      throws IOException {
+    configure(lines + SECRET);
+
+    assertThatException().isThrownBy(() -> startTest(AsConfigured.class));
+
+    assertThat(output).contains("src/test/resources/config/%s.properties".formatted(file));
   }
 
   @ParameterizedTest

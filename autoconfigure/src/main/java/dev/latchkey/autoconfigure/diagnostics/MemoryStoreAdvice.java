@@ -24,7 +24,7 @@ final class MemoryStoreAdvice {
   private static final String FOR_TESTS =
       """
       To run tests without this store, give them the memory store: set latchkey.store.type=memory in
-      src/test/resources/config/application.properties. There, a missing secret becomes a random text.
+      src/test/resources/config/application%s.properties. There, a missing secret becomes a random text.
       A rotating secret, or the password of a real database, needs a value: see Latchkey's docs/reference/testing.md.\
       """;
 
@@ -50,7 +50,9 @@ final class MemoryStoreAdvice {
           isOfStore
               && namesStore(known)
               && causes.stream().anyMatch(MemoryStoreAdvice::blocksAccess);
-      return !isInMemory && (isAbsent || isOutOfReach) ? "\n\n" + FOR_TESTS : "";
+      return !isInMemory && (isAbsent || isOutOfReach)
+          ? "\n\n" + FOR_TESTS.formatted(profileSuffix(known))
+          : "";
     }
     return isInMemory && isAbsent && isOfStore
         ? """
@@ -61,6 +63,14 @@ final class MemoryStoreAdvice {
         embedded store, set the environment variable LATCHKEY_STORE_TYPE=file.\
         """
             .formatted(EffectiveProperty.withOrigin(STORE + "=memory", STORE, known))
+        : "";
+  }
+
+  /** If a profile has chosen the store, only the file of the last profile is sure to outrank it. */
+  private static String profileSuffix(Environment environment) {
+    String[] active = environment.getActiveProfiles();
+    return active.length > 0 && EffectiveProperty.find(STORE, environment).isPresent()
+        ? "-" + active[active.length - 1]
         : "";
   }
 
