@@ -15,7 +15,8 @@ public final class MainClass {
   /** A method {@code main} that starts Spring Boot, which needs no annotation. */
   private static final Pattern RUN =
       Pattern.compile(
-          "(?m)^[\\w \\t]*\\b(?:void|fun) main\\b[^}]*?(?:SpringApplication\\.run|runApplication<)");
+          "(?m)^[\\w \\t]*\\b(?:void|fun) main\\b[^}]*?"
+              + "(?:SpringApplication(?:\\.run|(?:Builder)?\\()|runApplication<)");
 
   private static final Pattern START =
       Pattern.compile("\\bmain\\s*\\(|Spring(?:Boot)?Application|SpringBootServletInitializer");
