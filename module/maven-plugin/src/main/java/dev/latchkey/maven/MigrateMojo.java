@@ -48,7 +48,8 @@ final class MigrateMojo extends CommandMojo {
     if (!isOnCommandLine()) {
       return super.serves(modules);
     }
-    List<Path> libraries = once(() -> modules.judge().configuredLibrariesAmong(modules.selected()));
+    List<Path> libraries =
+        once(() -> modules.judge().configuredLibrariesAmong(modules.withoutParents()));
     Path module = modules.current();
     if (libraries.contains(module) && !modules.setup(module).hasVault()) {
       StandardStreams.outWriter()

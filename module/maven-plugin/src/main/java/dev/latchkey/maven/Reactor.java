@@ -59,9 +59,7 @@ record Reactor(
 
   /** Returns the selected modules that have a main class, but are not among the applications. */
   List<Path> startableBeside(List<Path> applications) {
-    return modules.stream()
-        .filter(it -> !isParent(it))
-        .map(Reactor::directory)
+    return withoutParents().stream()
         .filter(it -> !applications.contains(it) && build.of(it).hasMainClass())
         .toList();
   }
@@ -86,12 +84,12 @@ record Reactor(
     return build.directory();
   }
 
-  List<Path> selected() {
-    return modules.stream().map(Reactor::directory).toList();
+  List<Path> withoutParents() {
+    return modules.stream().filter(it -> !isParent(it)).map(Reactor::directory).toList();
   }
 
   List<Path> configured() {
-    return selected().stream().filter(layout::hasConfiguration).toList();
+    return modules.stream().map(Reactor::directory).filter(layout::hasConfiguration).toList();
   }
 
   ModuleSetup setup(Path module) {

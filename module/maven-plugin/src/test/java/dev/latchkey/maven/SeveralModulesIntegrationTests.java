@@ -204,6 +204,30 @@ class SeveralModulesIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
+  void migrateTellsAParentFromALibraryWhereverTheyAre() throws Exception {
+    libraryWithPassword();
+    module("core/fixtures", "");
+    root("", "../core", "../core/fixtures", "../web");
+    write("parent/config/application.properties", "mail.password=Zk48qLp2-mail");
+    Files.move(root.resolve("pom.xml"), root.resolve("parent/pom.xml"));
+    for (String each : List.of("core", "core/fixtures", "web")) {
+      Path pom = root.resolve(each + "/pom.xml");
+      String way = "<relativePath>%s</relativePath></parent>";
+      Files.writeString(
+          pom,
+          Files.readString(pom)
+              .replace("core/fixtures", "fixtures")
+              .replace(
+                  "</parent>", way.formatted(pom.getParent().relativize(root.resolve("parent")))));
+    }
+
+    assertThat(maven.run(root.resolve("parent"), "latchkey:migrate", EMBEDDED).ofSuccess())
+        .contains("#mail.password}", "core: it is a library")
+        .doesNotContain("Skipped .:");
+  }
+
+  @Test
   void checkSkipsAGatewayButFailsIfNothingIsLeft() throws Exception {
     gateway("");
 

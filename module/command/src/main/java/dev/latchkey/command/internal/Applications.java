@@ -51,15 +51,13 @@ public record Applications(Build build, ProjectLayout layout) {
 
   /**
    * Returns the libraries whose configuration belongs to applications. If the modules include no
-   * application, there is none. A directory that contains other modules is never a library.
+   * application, there is none.
+   *
+   * @param modules those that are no parent, since a configured root is never a library
    */
   public List<Path> configuredLibrariesAmong(List<Path> modules) {
-    List<Path> leaves =
-        modules.stream()
-            .filter(it -> modules.stream().filter(other -> other.startsWith(it)).count() == 1)
-            .toList();
-    List<Path> applications = among(leaves).stream().filter(this::mayStart).toList();
-    return leaves.stream()
+    List<Path> applications = among(modules).stream().filter(this::mayStart).toList();
+    return modules.stream()
         .filter(it -> !applications.isEmpty() && !applications.contains(it))
         .filter(layout::hasConfiguration)
         .toList();

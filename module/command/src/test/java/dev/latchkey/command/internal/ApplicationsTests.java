@@ -101,6 +101,8 @@ class ApplicationsTests {
           false | Core.java | @EnableAsync @SpringBootApplication class Core {}
           false | Core.java | @org.springframework.boot.autoconfigure.SpringBootApplication
           false | Core.java | public static void main(String[] a) { SpringApplication.run(C.class); }
+          false | Core.java | static void main(String[] a) { new SpringApplication(C.class).run(); }
+          false | Core.java | void main() { new SpringApplicationBuilder(C.class).run(); }
           false | Core.kt   | fun main(args: Array<String>) { runApplication<Core>(*args) }
           true  | Core.java | // @SpringBootApplication
           true  | Core.java | public static void main(String[] a) { System.exit(0); }
@@ -110,14 +112,13 @@ class ApplicationsTests {
       throws IOException {
     nestedBuild("compile");
     pom("core", "");
-    write("config/application.properties", "");
     write("core/" + CONFIGURATION, "");
     write("core/src/main/java/" + file, source);
     Path core = root.resolve("core");
 
-    assertThat(judge("").configuredLibrariesAmong(List.of(root, core, root.resolve("apps/web"))))
+    assertThat(judge("").configuredLibrariesAmong(List.of(core, root.resolve("apps/web"))))
         .isEqualTo(isLibrary ? List.of(core) : List.of());
-    assertThat(judge("").configuredLibrariesAmong(List.of(root, core))).isEmpty();
+    assertThat(judge("").configuredLibrariesAmong(List.of(core))).isEmpty();
   }
 
   @Test
