@@ -87,14 +87,7 @@ class CommandComparison {
     }
     Files.write(Path.of("target/goal-comparison.txt"), report);
 
-    List<String> intended =
-        IntendedDifference.OF_GOALS.stream().flatMap(it -> it.lines().stream()).toList();
-    assertThat(differences)
-        .as("differences that IntendedDifference does not list")
-        .allMatch(it -> intended.stream().anyMatch(it::matches));
-    assertThat(intended)
-        .as("listed, but not found")
-        .allMatch(line -> differences.stream().anyMatch(it -> it.matches(line)));
+    IntendedDifference.assertOnly(IntendedDifference.OF_GOALS, differences);
     // two plugins that fail alike would prove nothing
     assertThat(report)
         .contains(
