@@ -53,7 +53,7 @@ public record Applications(Build build, ProjectLayout layout) {
    * Returns the libraries whose configuration belongs to applications. If the modules include no
    * application, there is none.
    *
-   * @param modules those that are no parent, since a configured root is never a library
+   * @param modules those that are not parents, since a configured root is never a library
    */
   public List<Path> configuredLibrariesAmong(List<Path> modules) {
     List<Path> applications = among(modules).stream().filter(this::mayStart).toList();
