@@ -157,7 +157,10 @@ class RenewalTests {
     assertThat(problems.current())
         .map(Problem::text)
         .satisfiesExactly(
-            it -> assertThat(it).contains("expired at " + end, "outage that prevents its renewal: It is sealed"),
+            it ->
+                assertThat(it)
+                    .contains(
+                        "expired at " + end, "outage that prevents its renewal: It is sealed"),
             it -> assertThat(it).contains("Certificate web expired at " + end));
   }
 
