@@ -28,6 +28,9 @@ public final class PrivilegeWatch {
 
   private static final Duration NEXT_ATTEMPT = Duration.ofDays(1);
 
+  /** For this long after a rotation, a pool may still have sessions of the previous user. */
+  private static final Duration HANDOVER = Duration.ofSeconds(3);
+
   private final RotatingSecret secret;
   private final Clock clock;
 
@@ -35,6 +38,7 @@ public final class PrivilegeWatch {
   private @Nullable Instant triedAt;
   private long knownTables = UNKNOWN;
   private volatile boolean awaitsLease;
+  private volatile @Nullable Instant rotatedAt;
 
   /**
    * @param probe logs in on another thread, and then calls {@link #loggedIn}
@@ -44,6 +48,7 @@ public final class PrivilegeWatch {
     this.clock = clock;
     secret.onRotation(
         value -> {
+          rotatedAt = clock.instant();
           if (awaitsLease) {
             awaitsLease = false;
             probe.run(); // to learn what a new user sees
@@ -52,14 +57,17 @@ public final class PrivilegeWatch {
   }
 
   /**
-   * Takes the result of a trial login. The first one with a value has no effect: the statement that
-   * caused it may have failed in a session of the previous user.
+   * Takes the result of a trial login. The first one with a value has no effect, and neither has
+   * one directly after a rotation: the statement that caused it may have failed in a session of the
+   * previous user.
    *
    * @param value what was in use before the login
    * @param tables how many tables the user sees, or {@link #UNKNOWN}
    */
   public synchronized void loggedIn(SecretValue value, long tables) {
-    if (!value.equals(probed) || !(secret instanceof DeniedUsers users)) {
+    if (!value.equals(probed)
+        || Durations.isWithin(HANDOVER, rotatedAt, clock.instant())
+        || !(secret instanceof DeniedUsers users)) {
       probed = value;
       knownTables = Math.max(knownTables, tables);
       return;

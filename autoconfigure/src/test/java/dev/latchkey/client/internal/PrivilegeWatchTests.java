@@ -2,6 +2,7 @@ package dev.latchkey.client.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.withSettings;
 
 import dev.latchkey.secret.RotatingSecret;
@@ -13,9 +14,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.ArgumentCaptor;
 
 class PrivilegeWatchTests {
 
@@ -65,6 +68,22 @@ class PrivilegeWatchTests {
     denyFor(1, 3);
 
     assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void keepsANewLeaseWhileSessionsOfThePreviousUserMayFail() {
+    ArgumentCaptor<Consumer<SecretValue>> listener = ArgumentCaptor.captor();
+    verify(secret).onRotation(listener.capture());
+    listener.getValue().accept(value);
+
+    watch.loggedIn(value, 3);
+    clock.advance(Duration.ofSeconds(1));
+    watch.loggedIn(value, 3);
+    assertThat(calls).isEmpty();
+
+    clock.advance(Duration.ofSeconds(3));
+    watch.loggedIn(value, 3);
+    assertThat(calls).containsExactly("replaceDenied");
   }
 
   @Test
