@@ -31,7 +31,7 @@ final class MemoryStoreAdvice {
   private MemoryStoreAdvice() {}
 
   /**
-   * Returns a paragraph to append to an action, or an empty text.
+   * Returns lines to append to an action, or an empty text.
    *
    * @param environment null if startup fails before there is a context
    * @param isOfStore false if the failure is known to concern only other sources of secrets
@@ -55,13 +55,7 @@ final class MemoryStoreAdvice {
           : "";
     }
     return isInMemory && isAbsent && isOfStore
-        ? """
-
-
-        %s selects the memory store, which starts empty.
-        If that setting is meant for tests, as with spring-boot:test-run, override it for this run. For the
-        embedded store, set the environment variable LATCHKEY_STORE_TYPE=file.\
-        """
+        ? "\n%s selects the memory store, which starts empty. If that setting is meant for tests, as with spring-boot:test-run, set the environment variable LATCHKEY_STORE_TYPE=file for this run."
             .formatted(EffectiveProperty.withOrigin(STORE + "=memory", STORE, known))
         : "";
   }

@@ -48,6 +48,7 @@ class LookupFailureTests {
             Action:
 
             Set the property 'vault@secret/orders-db#password' to a value of your own. Or let Latchkey generate it at first startup: ${vault@secret/orders-db?generate=32#password}
+            latchkey.store.type=memory (URL [%1$s] - 1:21) selects the memory store, which starts empty. If that setting is meant for tests, as with spring-boot:test-run, set the environment variable LATCHKEY_STORE_TYPE=file for this run.
 
             See Latchkey's docs/reference/errors.md#lookups
             """
