@@ -321,15 +321,12 @@ class InitCommandTests {
   }
 
   @Test
-  void namesTheTableOfTheKeysetsUntilAMigrationCreatesIt() throws IOException {
+  void namesTheTableOfTheKeysets() throws IOException {
     assertThat(init(FIRST, 0))
         .contains("need the table latchkey_keysets", "docs/stores/database.md#create-the-table");
 
     project.resource("application.properties", "latchkey.store.jdbc.table=vault.shop_keys");
     assertThat(init(FIRST, 0)).contains("need the table vault.shop_keys");
-
-    project.resource("db/migration/V1__keys.sql", "CREATE TABLE vault.shop_keys (name text);");
-    assertThat(init(FIRST, 0)).doesNotContain("need the table");
   }
 
   @ParameterizedTest

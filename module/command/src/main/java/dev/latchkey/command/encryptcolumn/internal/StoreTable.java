@@ -74,7 +74,7 @@ public record StoreTable(Build build, ConfigurableEnvironment environment) {
   }
 
   /** The name of a file that creates a table. */
-  public Optional<String> creatorOf(String table) {
+  Optional<String> creatorOf(String table) {
     return fileWith(
         Pattern.compile(CREATES.formatted(Pattern.quote(table.replaceFirst(".*\\.", "")))));
   }

@@ -37,21 +37,22 @@ record NextSteps(Project project, Profile profile, Setup setup) {
     return steps;
   }
 
-  /** Names the table of the keysets, unless the project already creates it. */
+  /**
+   * Names the table of the keysets, unless startup creates it. A migration that this build has may
+   * be for the database of another application.
+   */
   Optional<String> table() {
     String configured = setup.text("latchkey.store.jdbc.table");
     String name = configured.isEmpty() ? "latchkey_keysets" : configured;
     StoreTable table = new StoreTable(project.build(), profile.environment());
-    if (!setup.text(Profile.STORE).equalsIgnoreCase("jdbc")
-        || table.isCreatedAtStartup()
-        || table.creatorOf(name).isPresent()) {
+    if (!setup.text(Profile.STORE).equalsIgnoreCase("jdbc") || table.isCreatedAtStartup()) {
       return Optional.empty();
     }
     return Optional.of(
         """
         The keysets need the table %s in your database. If you encrypt a column, the migration that
-        encrypt-column writes creates that table. Otherwise, add it to your own migrations before you deploy. Its SQL is
-        in Latchkey's docs/stores/database.md#create-the-table, and below dev/latchkey/jdbc in the jar of latchkey-store-jdbc.
+        encrypt-column writes creates that table. Otherwise, make sure that your own migrations have it before you deploy. Its
+        SQL is in Latchkey's docs/stores/database.md#create-the-table, and below dev/latchkey/jdbc in the jar of latchkey-store-jdbc.
         """
             .formatted(name));
   }
