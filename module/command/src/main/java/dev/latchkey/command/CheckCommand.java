@@ -469,8 +469,7 @@ final class CheckCommand implements Callable<Integer> {
     }
     String general = Shell.command("`latchkey secret put %s %s`", path, field);
     String complete = "`%s`".formatted(put);
-    // Vault's own `kv put` replaces a whole path, so the one for a second field would drop the
-    // first
+    // `vault kv put` replaces a whole path, so the command for a second field drops the first.
     boolean canPut = reference.prefix().equals(SecretReference.VAULT) && source.mayWrite(path);
     return source
         .howToWrite(path, field, isNew)

@@ -75,8 +75,15 @@ class AdviceIntegrationTests {
     List<String> advice = Terminal.advisedBy(check(application, "prod"));
 
     assertThat(advice).hasSize(3).first().asString().contains("policy --profiles prod --project");
-    for (String each : advice) {
-      application.type(each.replace(" NAME ", " " + policy + " "));
+    application.type(advice.get(0).replace(" NAME ", " " + policy + " "));
+    InputStream input = System.in;
+    try {
+      for (String each : advice.subList(1, 3)) {
+        System.setIn(new ByteArrayInputStream("Zk48qLp2".getBytes(UTF_8)));
+        with(server.rootToken()).type(each); // only an operator may write a secret
+      }
+    } finally {
+      System.setIn(input);
     }
     assertThat(check(application, "prod").out()).contains("db#password: exists", "No problems");
   }

@@ -281,7 +281,7 @@ class MigrateVariablesIntegrationTests {
 
     run("migrate", "--apply");
 
-    assertThat(stored("")).containsExactly("a.url: " + REAL);
+    assertThat(stored("")).containsExactly("a.url-secret-part: " + REAL);
   }
 
   @Test
