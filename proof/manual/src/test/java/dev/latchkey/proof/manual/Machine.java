@@ -31,7 +31,7 @@ final class Machine implements AutoCloseable {
   private final List<Path> logs = new CopyOnWriteArrayList<>();
   private final List<Process> processes = new CopyOnWriteArrayList<>();
 
-  private int port;
+  private volatile int lastPort;
 
   Machine(Path home) throws IOException {
     this.home = home;
@@ -87,7 +87,8 @@ final class Machine implements AutoCloseable {
   RestClient serve(String line) throws IOException {
     Path log = Files.createTempFile(home, "log", ".txt");
     logs.add(log);
-    port = BaoServer.freePort();
+    int port = BaoServer.freePort();
+    lastPort = port;
     Process process =
         launch("exec %s --server.address=127.0.0.1 --server.port=%s".formatted(line, port), log);
     Awaitility.await()
@@ -100,7 +101,7 @@ final class Machine implements AutoCloseable {
 
   /** The port of the application that was started last. */
   int port() {
-    return port;
+    return lastPort;
   }
 
   /** The log of the application that was started last. */
