@@ -75,6 +75,12 @@ class AddToComparison {
     IntendedDifference.assertOnly(IntendedDifference.OF_ADD_TO, differences);
     // two editors that fail alike would prove nothing
     assertThat(after).contains("UPGRADE: shop has <latchkey.version>2</latchkey.version>");
+    for (String build : List.of("PUBLISHED_NEIGHBOR", "UNLISTED_PARENT", "MERE_LIST")) {
+      assertThat(after)
+          .contains(
+              build + ": web has <artifactId>latchkey-bom</artifactId>",
+              build + ": web has <artifactId>latchkey-spring-boot-starter</artifactId>");
+    }
   }
 
   /** Returns the exit code, and each element of a POM that names Latchkey. */
