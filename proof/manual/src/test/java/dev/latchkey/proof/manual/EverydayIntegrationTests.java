@@ -165,7 +165,7 @@ class EverydayIntegrationTests {
     String status = firstMatch("--latchkey.action=status [^`]*", steps);
     // exits with 4, because this application has never written a backup
     assertThat(machine.type("java -jar shop.jar --spring.profiles.active=prod " + status, 4))
-        .contains(": 0 rows of customer.email", "--decrypt --migration", "key-not-backed-up");
+        .contains("used by 0 rows of customer.email", "--decrypt --migration", "key-not-backed-up");
     type(firstMatch("latchkey encrypt-column [^`]*", steps).replace("FILE", "decrypt.sql"));
   }
 
