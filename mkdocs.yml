@@ -9,9 +9,6 @@ exclude_docs: |
   /target/
   /images/take-screenshots
   /site/
-# Addresses that earlier releases name
-not_in_nav: |
-  /how-to/
 
 theme:
   name: material

@@ -215,9 +215,9 @@ class AddToScriptTests {
 
   @Test
   void namesAMilestoneThatIsNotReleased() {
-    assertThat(Page.of("docs/reference/upgrade.md").text().lines())
-        .as("raise next_milestone in add-to")
-        .noneMatch(line -> line.startsWith("| Milestone " + MILESTONE + " |"));
+    assertThat(Page.of("CHANGELOG.md").text())
+        .as("next_milestone in add-to follows the last milestone of the changelog")
+        .containsIgnoringWhitespaces("Milestones 1 to %s:".formatted(Long.parseLong(MILESTONE) - 1));
   }
 
   private String version() throws IOException {

@@ -253,16 +253,6 @@ class DocumentationTests {
         .containsAll(Page.documentation().map(Page::path).skip(1).toList());
   }
 
-  /** Messages and samples of earlier releases name these pages. */
-  @ParameterizedTest
-  @ValueSource(strings = {"rotate-a-unique-index", "use-aws-kms", "upgrade"})
-  void formerAddressLeadsToItsPage(String name) {
-    Page former = Page.of("docs/how-to/" + name + ".md");
-
-    assertThat(former.links()).hasSize(1);
-    everyLinkHasATarget(former);
-  }
-
   @Test
   void documentationHasNoPageOutsideItsGroups() throws IOException {
     try (Stream<Path> files = Files.list(Page.DOCS)) {

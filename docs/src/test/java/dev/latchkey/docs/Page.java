@@ -34,7 +34,7 @@ record Page(Path path, String text) {
 
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
-  /** Keeps the links to a former heading working. */
+  /** The target of a link that is not a heading. */
   private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
   static Page of(String path) {
