@@ -54,8 +54,8 @@ public final class BackupWriter {
   private final Set<String> leftOut = new TreeSet<>();
 
   /**
-   * The omissions that a lost store takes with it. Only these are in the file, since Milestone 7
-   * opens no file that lists any.
+   * The omissions that a lost store takes with it. Only these are in the file, since a recovery
+   * asks the operator to check each listed secret.
    */
   private final Set<String> atRisk = new TreeSet<>();
 

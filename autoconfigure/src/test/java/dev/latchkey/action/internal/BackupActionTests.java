@@ -191,7 +191,7 @@ final class BackupActionTests {
     verify(shop.source).read(role, null);
     verify(shop.source, never()).readNewest(role);
     assertThat(key().open(Files.readAllBytes(directory.resolve("1")), "file").leftOut())
-        .as("Milestone 7 opens only a file without this list")
+        .as("a lost store takes no leased secret with it")
         .isEmpty();
   }
 

@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Carries a value with a failure. The released exceptions have only text, and most are final. */
+/** Carries a value with a failure. The public exceptions have only text, and most are final. */
 final class Attachment extends RuntimeException {
 
   private final transient Object value;

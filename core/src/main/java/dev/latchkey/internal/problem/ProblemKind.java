@@ -54,7 +54,7 @@ public record ProblemKind(String name, Severity severity) {
     return of("").because(failure);
   }
 
-  /** The problem for a text that a released interface reports, which includes its fix. */
+  /** The problem for a text that a public interface reports, which includes its fix. */
   public Problem reported(String text) {
     return of("%s", text).act("");
   }

@@ -9,7 +9,7 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 
-/** The recipe of earlier releases, which sends whole documents to the KMS. */
+/** A KMS of an application's own, which sends whole documents to the cloud. */
 class CloudKeys implements KeyEncryptionKeys {
 
   private static final String KEY =

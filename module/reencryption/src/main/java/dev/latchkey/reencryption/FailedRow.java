@@ -14,7 +14,7 @@ record FailedRow(Position place, String id, String reason) {
 
   FailedRow {
     Objects.requireNonNull(place);
-    id = Printable.name(id); // an earlier version stored it as it is
+    id = Printable.name(id); // a stored ID may contain any character
     Objects.requireNonNull(reason);
   }
 }

@@ -78,7 +78,7 @@ class IndexedKeyIntegrationTests {
     }
   }
 
-  /** An earlier release read such a table as this one does while the ID has an index. */
+  /** A stored position may have only the ID, as it does while the ID has an index. */
   @Test
   void resumesARunThatStoppedAtAnId() throws GeneralSecurityException {
     fill("int not null", "? % 3");

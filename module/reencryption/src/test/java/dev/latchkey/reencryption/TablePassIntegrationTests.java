@@ -57,7 +57,7 @@ class TablePassIntegrationTests {
     assertThat(log).containsOnlyOnce("Cannot decrypt ID 20");
   }
 
-  /** An earlier release resumes as the columns with listeners do. */
+  /** A stored progress also resumes column by column, as the columns with listeners do. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void endsAlikeFromEachProgressThatItStores(boolean resumesTogether) {

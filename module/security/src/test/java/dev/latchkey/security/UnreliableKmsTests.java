@@ -301,7 +301,7 @@ class UnreliableKmsTests {
 
   @Test
   void letsAReaderFollowACompromiseOfAKeyThatHadAShortPropagation() {
-    // stores the spare as releases up to Milestone 8 did after a compromise
+    // a stored spare may have the short propagation of a compromise
     Duration brief = REMOTE.policy().emergencyPropagation();
     RotationPolicy hurried =
         RotationPolicy.of("rotation.", PERIOD, brief, brief, /* rejectCompromised= */ true);

@@ -67,7 +67,7 @@ public final class RunText {
     return "The %s of keyset %s".formatted(kind(run).toLowerCase(Locale.ROOT), keyset);
   }
 
-  /** The figures of a run in rows. A run of an earlier version has counted only values. */
+  /** The figures of a run in rows. A stored run may have counted only values. */
   public static Rows rows(Reencryption run) {
     return Objects.requireNonNullElse(
         run.rows(),

@@ -98,7 +98,7 @@ public record PolicyName(String application) {
             isTaken ? "" : owner));
   }
 
-  /** Earlier releases also named an owner after a library's {@code spring.application.name}. */
+  /** A configured owner may be named after a library's {@code spring.application.name}. */
   private static boolean gives(
       String owner,
       List<String> profiles,

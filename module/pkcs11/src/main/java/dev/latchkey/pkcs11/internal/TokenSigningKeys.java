@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Signing keys in a PKCS#11 token, with labels such as {@code latchkey.shop.tokens:sign.3.9f2c}.
- * The colon keeps them apart from key-encryption keys, also for older versions of Latchkey.
+ * The colon keeps them apart from key-encryption keys, and is part of the stored names.
  */
 final class TokenSigningKeys implements SigningKeys {
 

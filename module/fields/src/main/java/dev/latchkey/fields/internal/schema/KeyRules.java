@@ -37,7 +37,7 @@ final class KeyRules {
   /** A shorter prefix has too little of the random part of a ciphertext to keep rows apart. */
   private static final int SHORTEST_PREFIX = 32;
 
-  /** Schemas that were generated with earlier releases merged several keys under this name. */
+  /** A generated schema may have several keys merged into one, under this name. */
   private static final String MERGED = "uk_4m8ew8qnw0dba3qkvcgi2et0";
 
   private static final String DEADLOCK =

@@ -133,10 +133,7 @@ public final class FormerCipher {
     return stored.isBlank() ? returnsNull(stored) : nulls.isOwn(stored);
   }
 
-  /**
-   * Whether NULL or a blank text represents null. The mode write stores null in no other form,
-   * which instances of Milestone 11 could not read.
-   */
+  /** Whether NULL or a blank text represents null. The mode write stores null in no other form. */
   public boolean readsAsNull(@Nullable String stored) {
     return (stored == null || stored.isBlank()) && returnsNull(stored);
   }

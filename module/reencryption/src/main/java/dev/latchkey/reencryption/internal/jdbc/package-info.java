@@ -53,10 +53,11 @@
  * <p>Plaintext is encrypted only together with its correct blind index, or after that index. A row
  * that SQL changes during the run may count as failed, and the next run encrypts the row.
  *
- * <p>A job's position stays in the first column, since earlier releases go column by column. The
- * rows of a later column count as read once the position reaches that column. The later columns get
- * a second pass from their first row if the first pass was resumed, or if the table has a trigger,
- * which may change other rows. These columns keep a pass of their own:
+ * <p>A job's position stays in the first column, since a stored position means that all columns
+ * before it are done. The rows of a later column count as read once the position reaches that
+ * column. The later columns get a second pass from their first row if the first pass was resumed,
+ * or if the table has a trigger, which may change other rows. These columns keep a pass of their
+ * own:
  *
  * <ul>
  *   <li>The columns of a table without a key or without transactions, and the remaining columns
