@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 @Component
@@ -18,9 +20,15 @@ class Archives {
 
   void encrypt(InputStream content, Path file, byte[] archiveId)
       throws IOException, GeneralSecurityException {
-    try (OutputStream stored = Files.newOutputStream(file);
-        OutputStream encrypting = aead.newEncryptingStream(stored, archiveId)) {
-      content.transferTo(encrypting);
+    Path temporary = file.resolveSibling(UUID.randomUUID() + ".tmp");
+    try {
+      try (OutputStream stored = Files.newOutputStream(temporary);
+          OutputStream encrypting = aead.newEncryptingStream(stored, archiveId)) {
+        content.transferTo(encrypting);
+      }
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
     }
   }
 

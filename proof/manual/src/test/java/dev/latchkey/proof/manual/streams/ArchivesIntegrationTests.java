@@ -1,12 +1,14 @@
 package dev.latchkey.proof.manual.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.proof.manual.Recipes;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
@@ -40,6 +42,27 @@ class ArchivesIntegrationTests {
   @Tag("thorough")
   void streamsAFileThatIsLargerThanAnyArray() throws Exception {
     assertRoundTrip(2049);
+  }
+
+  @Test
+  void keepsTheEarlierFileWhenAnUploadFails() throws Exception {
+    Path file = directory.resolve("archive");
+    byte[] id = {1};
+    InputStream closed = InputStream.nullInputStream();
+    closed.close();
+    InputStream interrupted = new SequenceInputStream(Shop.content(2), closed);
+    ByteArrayOutputStream read = new ByteArrayOutputStream();
+
+    try (ConfigurableApplicationContext application =
+        Recipes.start("keys/files.md", Archives.class, Shop.class)) {
+      Archives archives = application.getBean(Archives.class);
+      archives.encrypt(new ByteArrayInputStream(new byte[] {7}), file, id);
+      assertThatIOException().isThrownBy(() -> archives.encrypt(interrupted, file, id));
+      archives.decrypt(file, read, id);
+    }
+
+    assertThat(read.toByteArray()).containsExactly(7);
+    assertThat(directory.toFile().list()).containsExactly("archive");
   }
 
   private void assertRoundTrip(long megabytes) throws Exception {
