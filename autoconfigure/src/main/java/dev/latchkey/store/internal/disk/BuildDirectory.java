@@ -1,14 +1,18 @@
 package dev.latchkey.store.internal.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.core.NativeDetector;
 
 /**
  * Detects whether an application runs from the classes that Maven, Gradle or an IDE has compiled in
@@ -24,9 +28,15 @@ public final class BuildDirectory {
       Pattern.compile(
           "target/test-classes|(build/classes/\\w+|bin)/(test|\\w+Test)|out/test/[^/]+");
 
+  /** Where Maven and Gradle put a jar, a distribution or a native image. */
+  private static final Pattern PACKAGES = Pattern.compile("(target|build)/.+");
+
   /** A subproject of Gradle needs no build file of its own, so sources count too. */
   private static final List<String> PROJECT =
       List.of("pom.xml", "build.gradle", "build.gradle.kts", "src/main");
+
+  /** The root of a Gradle build may have nothing else. */
+  private static final List<String> SETTINGS = List.of("settings.gradle", "settings.gradle.kts");
 
   private BuildDirectory() {}
 
@@ -37,6 +47,31 @@ public final class BuildDirectory {
   /** Whether the project's compiled tests are on the class path. */
   static boolean hasTestsOf(ClassLoader application) {
     return has(TESTS, application);
+  }
+
+  /**
+   * Returns whether this process was started in a project, from what the build has packaged there,
+   * as with {@code java -jar target/shop.jar}. A native image has no class path.
+   */
+  public static boolean hasPackageOfThisProcess(Path workingDirectory) {
+    String classPath = System.getProperty("java.class.path", "");
+    Stream<String> files =
+        NativeDetector.inNativeImage()
+            ? ProcessHandle.current().info().command().stream()
+            : Stream.of(classPath.split(File.pathSeparator));
+    return files.anyMatch(file -> hasPackage(file, workingDirectory));
+  }
+
+  static boolean hasPackage(String file, Path workingDirectory) {
+    Path here = Disks.realPath(workingDirectory);
+    try {
+      return (isProject(here) || SETTINGS.stream().map(here::resolve).anyMatch(Files::exists))
+          && projectOf(PACKAGES, Disks.realPath(here.resolve(file)))
+              .filter(module -> module.startsWith(here))
+              .isPresent();
+    } catch (InvalidPathException ex) {
+      return false; // a class path may contain any text
+    }
   }
 
   /**
@@ -75,10 +110,13 @@ public final class BuildDirectory {
   private static Optional<Path> projectOf(Pattern classes, Path directory) {
     for (Path project = directory.getParent(); project != null; project = project.getParent()) {
       if (classes.matcher(project.relativize(directory).toString().replace('\\', '/')).matches()) {
-        return Optional.of(project)
-            .filter(it -> PROJECT.stream().map(it::resolve).anyMatch(Files::exists));
+        return Optional.of(project).filter(BuildDirectory::isProject);
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isProject(Path directory) {
+    return PROJECT.stream().map(directory::resolve).anyMatch(Files::exists);
   }
 }

@@ -1,20 +1,72 @@
 package dev.latchkey.store.internal.disk;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.InMemory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
-/** Whether the profiles and the platform of an application are those of a developer. */
+/**
+ * Judges whether a process is <em>development</em>: the embedded store on a developer's machine.
+ * The name of a profile alone proves nothing, because servers are called {@code dev} too, and teams
+ * deploy with {@code local,prod}.
+ */
 public final class Development {
 
-  private static final Set<String> PROFILES = Set.of("dev", "development", "local");
+  /** The profiles of developers. In a project that has both, {@code dev} is often a server. */
+  public static final List<String> PROFILES = List.of("local", "dev", "development");
 
   private Development() {}
 
-  /** Whether neither a profile nor a platform indicates a deployment. */
+  /** Returns whether this process uses the embedded store on a developer's machine. */
+  public static boolean isActive(Environment environment) {
+    return isActive(environment, System.getenv(), Development::runsInProject);
+  }
+
+  static boolean isActive(
+      Environment environment, Map<String, String> variables, BooleanSupplier runsInProject) {
+    return usesEmbeddedStore(environment)
+        && isPossible(environment)
+        && !Containers.isHosted(variables)
+        && runsInProject.getAsBoolean();
+  }
+
+  /** Returns whether this process is development, or a Spring test with any store. */
+  public static boolean isActiveOrTest(ConfigurableEnvironment environment) {
+    return InMemory.isTestWithAnyStore(environment) || isActive(environment);
+  }
+
+  /** An image that builds the application starts its jar in the project too, and is a server. */
+  private static boolean runsInProject() {
+    ClassLoader application = requireNonNull(ClassUtils.getDefaultClassLoader());
+    return BuildDirectory.isUsedBy(application)
+        || BuildDirectory.hasTestsOf(application)
+        || (!Containers.surround(System.getenv(), Files::exists)
+            && BuildDirectory.hasPackageOfThisProcess(Path.of("")));
+  }
+
+  /** Returns whether the properties select the embedded store, or leave it as the default. */
+  public static boolean usesEmbeddedStore(Environment environment) {
+    String type = EffectiveProperty.text("latchkey.store.type", environment);
+    return type.isEmpty()
+        ? EffectiveProperty.find("latchkey.vault.uri", environment).isEmpty()
+        : type.equalsIgnoreCase("file");
+  }
+
+  /**
+   * Returns whether neither a profile nor a platform indicates a deployment. This is all that the
+   * command can know about an application that runs in another process.
+   */
   public static boolean isPossible(Environment environment) {
     return profiles(environment).allMatch(PROFILES::contains) && platform(environment) == null;
   }

@@ -1,4 +1,4 @@
-/** Whether a file outlasts the instance that writes it. */
+/** Where a process runs: whether it is development, and whether its files outlast it. */
 @NullMarked
 package dev.latchkey.store.internal.disk;
 

@@ -50,6 +50,27 @@ class BuildDirectoryTests {
     assertThat(isUsedWith(jarInAProject("classes/"))).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "shop,       target/shop.jar,         shop/pom.xml,            true",
+    "shop,       build/libs/shop.jar,     shop/build.gradle.kts,   true",
+    "shop,       app/target/shop.jar,     shop/pom.xml shop/app/pom.xml, true",
+    "shop,       app/build/libs/shop.jar, shop/settings.gradle shop/app/src/main/A.java, true",
+    "shop,       shop.jar,                shop/pom.xml,            false",
+    "releases/1, target/shop.jar,         releases/1/Procfile,     false",
+    "releases/1, ../../target/shop.jar,   pom.xml releases/1/a,    false",
+    "opt,        shop/target/shop.jar,    opt/shop/pom.xml,        false",
+    "shop/target, shop.jar,               shop/pom.xml,            false"
+  })
+  void hasThePackageOnlyOfAProcessThatStartsInTheProject(
+      String workingDirectory, String jar, String files, boolean inProject) throws IOException {
+    for (String file : files.split(" ", -1)) {
+      create(file);
+    }
+
+    assertThat(BuildDirectory.hasPackage(jar, root.resolve(workingDirectory))).isEqualTo(inProject);
+  }
+
   private Path jarInAProject(String classPath) throws IOException {
     create("pom.xml");
     create("target/classes/Shop.class");
