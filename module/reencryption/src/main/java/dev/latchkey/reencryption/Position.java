@@ -6,7 +6,6 @@ import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param data what is being re-encrypted
  * @param type the type of the ID; null if there is none, or it cannot be stored
  * @param text the ID of the last row that is done
- * @param key instead of the ID, the value of each column of the key by which the rows are read. A
- *     release that does not know it starts the table again
+ * @param key instead of the ID, the value of each column of the key by which the rows are read
  */
 record Position(
     String data,
@@ -62,20 +60,15 @@ record Position(
     }
   }
 
-  /** Leaves out an ID that is a time or bytes, since earlier releases fail on its type. */
-  static Position of(String data, @Nullable Object id) {
-    return typed(data, id instanceof Temporal || id instanceof byte[] ? null : id);
-  }
-
   static Position ofKey(String data, List<String> columns, List<?> values) {
     List<Position> key =
         IntStream.range(0, columns.size())
-            .mapToObj(i -> typed(columns.get(i), values.get(i)))
+            .mapToObj(i -> of(columns.get(i), values.get(i)))
             .toList();
     return new Position(data, null, null, key);
   }
 
-  private static Position typed(String data, @Nullable Object id) {
+  static Position of(String data, @Nullable Object id) {
     String text = id instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(id);
     return Arrays.stream(Type.values())
         .filter(each -> each.type.isInstance(id))

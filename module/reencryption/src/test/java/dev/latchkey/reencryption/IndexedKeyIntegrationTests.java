@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns.AnyType;
 import dev.latchkey.reencryption.internal.jdbc.Ranges;
 import dev.latchkey.test.internal.RotatingKeyset;
 import dev.latchkey.test.internal.database.SessionCounters;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Tables whose key begins with another column than the declared ID. */
+/** Tables whose key begins with another column than the declared ID, or is not a number. */
 class IndexedKeyIntegrationTests {
 
   private static final int ROWS = 40;
@@ -68,7 +69,7 @@ class IndexedKeyIntegrationTests {
 
     JobProgress progress = JobProgress.NONE;
     for (int instance = 0; instance < ROWS && !progress.complete(); instance++) {
-      progress = oneBatch(progress);
+      progress = oneBatch(job(), progress);
     }
 
     assertDone(progress);
@@ -78,12 +79,49 @@ class IndexedKeyIntegrationTests {
     }
   }
 
+  /** The times include the hour that Europe skips in spring. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+    POSTGRESQL | bytea        | int4send(? - 20)
+    POSTGRESQL | date         | date '2026-03-29' - ?
+    POSTGRESQL | timestamp    | timestamp '2026-03-29 01:00' + ? * interval '300.000001 seconds'
+    POSTGRESQL | timestamptz  | timestamptz '2026-03-29 00:00Z' + ? * interval '300.000001 seconds'
+    MARIADB    | binary(16)   | unhex(md5(?))
+    MARIADB    | datetime(6)  | timestamp '2026-03-29 01:00:00.000001' + interval ? * 5 minute
+    MARIADB    | timestamp(6) | timestamp '2026-01-29 01:00:00.000001' + interval ? * 5 minute
+    H2         | timestamp    | dateadd(minute, cast(? as int) * 5, timestamp '2026-03-29 01:00:00')
+    """)
+  void resumesAtTheNextRowWhenTheIdIsATimeOrBytes(Database server, String type, String id)
+      throws GeneralSecurityException {
+    database = server;
+    database.create("(id %s primary key, name %s)".formatted(type, database.bytes()));
+    for (int row = 1; row <= ROWS; row++) {
+      byte[] name = keys.aead().encrypt(new byte[1], new byte[0]);
+      database.jdbc().update("insert into person values (" + id + ", ?)", row, name);
+    }
+    keys.rotate();
+    JdbcColumn<?> names =
+        JdbcColumn.of(database.dataSource(), "person", "id", AnyType.class, "name");
+
+    JobProgress progress = JobProgress.NONE;
+    for (int instance = 0; instance < ROWS && !progress.complete(); instance++) {
+      progress = oneBatch(Reencryption.of(keys.reencryptor(), names).withBatch(BATCH), progress);
+    }
+
+    assertDone(progress);
+    assertThat(progress.read()).isEqualTo(ROWS);
+  }
+
   /** A stored position may have only the ID, as it does while the ID has an index. */
   @Test
   void resumesARunThatStoppedAtAnId() throws GeneralSecurityException {
     fill("int not null", "? % 3");
     database.execute("create index by_id on person (id)");
-    JobProgress earlier = oneBatch(JobProgress.NONE);
+    JobProgress earlier = oneBatch(job(), JobProgress.NONE);
     assertThat(earlier.position()).isEqualTo(Position.of("rows of person.name", (long) BATCH));
     database.execute("drop index by_id");
 
@@ -96,7 +134,7 @@ class IndexedKeyIntegrationTests {
   @Test
   void skipsNoRowWhenTheOrderChangesDuringARun() throws GeneralSecurityException {
     fill("int not null", "? % 3");
-    JobProgress earlier = oneBatch(JobProgress.NONE);
+    JobProgress earlier = oneBatch(job(), JobProgress.NONE);
     assertThat(earlier.position().id()).as("what an earlier release reads").isNull();
     database.execute("create index on person (id)");
 
@@ -273,8 +311,8 @@ class IndexedKeyIntegrationTests {
   }
 
   /** Returns the progress as the next instance reads it. */
-  private JobProgress oneBatch(JobProgress earlier) {
-    ReencryptionWork work = new ReencryptionWork(List.of(job()), earlier);
+  private static JobProgress oneBatch(Reencryption<?> job, JobProgress earlier) {
+    ReencryptionWork work = new ReencryptionWork(List.of(job), earlier);
     work.stop();
     work.run();
     boolean unused = Thread.interrupted();

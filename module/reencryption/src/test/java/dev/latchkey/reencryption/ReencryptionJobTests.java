@@ -34,6 +34,9 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -494,6 +497,10 @@ class ReencryptionJobTests {
         "a:b",
         new UUID(1, 2),
         new BigDecimal("1.50"),
+        new byte[] {0, -1, 2},
+        LocalDate.parse("2026-03-29"),
+        LocalDateTime.parse("2026-03-29T02:30:00.000001"),
+        OffsetDateTime.parse("2026-03-29T02:30:00.000001Z"),
         new BigInteger("123456789012345678901234567890"));
   }
 

@@ -7,11 +7,15 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.releases.ReleaseClassPath;
+import dev.latchkey.releases.runs.NoteApplication.Note;
+import dev.latchkey.releases.runs.NoteApplication.NoteWithTime;
+import dev.latchkey.releases.runs.NoteApplication.NoteWithUuid;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,21 +55,56 @@ class KilledRuns {
     handOver(List.of(url), "varbinary(200)", beginsWithRelease);
   }
 
+  @Test
+  void resumesAtAnIdOfBytes() throws Exception {
+    Notes notes = notes(List.of(Notes.inMySql("killed_bytes")), NoteWithUuid.class);
+    fill(notes, "binary(16)", "unhex(md5(%s))", "varbinary(200)");
+    resumeInBothVersions(notes);
+  }
+
+  @Test
+  void resumesAtAnIdThatIsATime() throws Exception {
+    Notes notes = notes(List.of(Notes.inPostgres("killed_time")), NoteWithTime.class);
+    fill(notes, "timestamp", "timestamp '2026-01-01' + %s * interval '1.000001 seconds'", "bytea");
+    resumeInBothVersions(notes);
+  }
+
+  /** The release resumes at such an ID, although it stores none itself. */
+  private static void resumeInBothVersions(Notes notes) throws Exception {
+    killAndFinish(notes, CURRENT, release(), release());
+    notes.rotate(CURRENT);
+    killAndFinish(notes, CURRENT, CURRENT, release());
+  }
+
+  private static String release() throws Exception {
+    return ReleaseClassPath.of(
+        Path.of(Objects.requireNonNull(System.getProperty("checkout"), "-Dcheckout")));
+  }
+
+  private static Notes notes(List<String> urls, Class<?> entity) {
+    return new Notes(stores.resolve(String.valueOf(urls.hashCode())), urls, entity);
+  }
+
+  /**
+   * @param id the expression that turns the number of a row into its ID
+   */
+  private static void fill(Notes notes, String idType, String id, String bytes) throws Exception {
+    notes.execute(
+        "create table note (id %s primary key, author text, body text, email text, email_index %2$s, photo %2$s)"
+            .formatted(idType, bytes));
+    notes.execute("create index by_email on note (email_index)");
+    notes.start(release(), 0); // creates the keysets
+    notes.execute("insert into note (id, author, body, email, photo) values " + seed(id));
+  }
+
   /** One version is killed in the first encryption, and the other after a rotation. */
   private void handOver(List<String> urls, String bytes, boolean beginsWithRelease)
       throws Exception {
-    String release =
-        ReleaseClassPath.of(
-            Path.of(Objects.requireNonNull(System.getProperty("checkout"), "-Dcheckout")));
+    String release = release();
     String first = beginsWithRelease ? release : CURRENT;
     String second = beginsWithRelease ? CURRENT : release;
-    Notes notes = new Notes(stores.resolve(String.valueOf(urls.hashCode())), urls);
-    notes.execute(
-        "create table note (id bigint primary key, author text, body text, email text, email_index %1$s, photo %1$s)"
-            .formatted(bytes));
-    notes.execute("create index by_email on note (email_index)");
-    notes.start(release, 0); // creates the keysets
-    notes.execute("insert into note (id, author, body, email, photo) values " + seed());
+    Notes notes = notes(urls, Note.class);
+    fill(notes, "bigint", "%s", bytes);
     List<String> plaintext = notes.values();
 
     killAndFinish(notes, first, second, release);
@@ -77,13 +116,13 @@ class KilledRuns {
   }
 
   /** Each column is null in some rows, also the first column. */
-  private static String seed() {
+  private static String seed(String expression) {
     return IntStream.rangeClosed(1, ROWS)
         .mapToObj(
             id ->
                 IntStream.of(3, 5, 7, 2)
                     .mapToObj(step -> id % step == 0 ? "null" : "'%s of %s'".formatted(step, id))
-                    .collect(joining(", ", "(" + id + ", ", ")")))
+                    .collect(joining(", ", "(" + expression.formatted(id) + ", ", ")")))
         .collect(joining(", "));
   }
 

@@ -9,14 +9,17 @@ import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.releases.keysets.KeysetApplication;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.MappedSuperclass;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 
 /** The application that both versions run, so it uses only the API of the release. */
 @SpringBootConfiguration(proxyBeanMethods = false)
@@ -124,20 +128,46 @@ public class NoteApplication {
         });
   }
 
-  @Entity(name = "note")
-  static class Note {
-    @Id long id;
+  /** Only one of the entities maps the table. */
+  @Bean
+  PersistenceManagedTypes entities(Environment environment) {
+    return PersistenceManagedTypes.of(environment.getRequiredProperty("entity"));
+  }
 
+  @MappedSuperclass
+  static class Content {
     @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT)
     @Nullable String author;
-
-    @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT, bindTo = "id")
-    @Nullable String body;
 
     @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT, index = @BlindIndex(keyset = "index"))
     @Nullable String email;
 
     @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT)
     byte @Nullable [] photo;
+  }
+
+  @Entity(name = "note")
+  static class Note extends Content {
+    @Id long id;
+
+    @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT, bindTo = "id")
+    @Nullable String body;
+  }
+
+  /** On MySQL, its ID is a {@code binary(16)}. */
+  @Entity(name = "note")
+  static class NoteWithUuid extends Content {
+    @Id @Nullable UUID id;
+
+    @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT)
+    @Nullable String body;
+  }
+
+  @Entity(name = "note")
+  static class NoteWithTime extends Content {
+    @Id @Nullable LocalDateTime id;
+
+    @Encrypted(value = "notes", plaintext = Plaintext.ACCEPT)
+    @Nullable String body;
   }
 }

@@ -20,8 +20,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * The data and the keys of one {@link NoteApplication}. A version is a class path.
  *
  * @param urls a database for each tenant
+ * @param entity the entity that maps the table
  */
-record Notes(Path store, List<String> urls) {
+record Notes(Path store, List<String> urls, Class<?> entity) {
 
   static final String CURRENT = System.getProperty("java.class.path");
   static final String REENCRYPT = "--latchkey.action=reencrypt";
@@ -36,6 +37,10 @@ record Notes(Path store, List<String> urls) {
   private static final Pattern WRITTEN =
       Pattern.compile(
           "(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\(along with a blind index or another column of the row\\))");
+
+  Notes(Path store, List<String> urls) {
+    this(store, urls, NoteApplication.Note.class);
+  }
 
   /** Creates a database, and returns its URL. */
   static String inPostgres(String name) {
@@ -98,15 +103,7 @@ record Notes(Path store, List<String> urls) {
     return END.matcher(start(version, exitCode, arguments))
         .results()
         .map(line -> WRITTEN.matcher(line.group()).replaceAll(Notes::sum))
-        .map(Notes::inCurrentWords)
         .toList();
-  }
-
-  /** Releases have other words for the same figures. */
-  private static String inCurrentWords(String line) {
-    return line.replace(" changed in the meantime", " changed by other writers during the run")
-        .replace(" not decrypted", " failed to decrypt")
-        .replace(" not written", " failed to be written");
   }
 
   private static String sum(MatchResult written) {
@@ -121,6 +118,7 @@ record Notes(Path store, List<String> urls) {
             version,
             NoteApplication.class.getName(),
             "--urls=" + String.join(",", urls),
+            "--entity=" + entity.getName(),
             "--spring.main.web-application-type=none",
             "--logging.level.dev.latchkey.reencryption=info",
             "--latchkey.store.type=file",

@@ -1,9 +1,14 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
 import java.nio.ByteBuffer;
+import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,6 +25,12 @@ import java.util.stream.Collectors;
  * @param isList whether an ID is the list of their values
  */
 public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
+
+  /**
+   * Declares a column of any type. It is read as the driver chooses, but a time as a type of {@code
+   * java.time}, which a run can store as its position, and which no time zone of the JVM shifts.
+   */
+  public interface AnyType {}
 
   public static <I> IdColumns<I> of(String name, Class<I> type) {
     return new IdColumns<>(Map.of(name, type), false);
@@ -54,7 +65,20 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
     if (type == byte[].class) {
       return row.getBytes(index);
     }
+    if (type == AnyType.class) {
+      return readAny(row, index);
+    }
     return type == Object.class ? row.getObject(index) : row.getObject(index, type);
+  }
+
+  private static Object readAny(ResultSet row, int index) throws SQLException {
+    Object value = row.getObject(index);
+    if (value instanceof Timestamp) {
+      return "timestamptz".equals(row.getMetaData().getColumnTypeName(index))
+          ? row.getObject(index, OffsetDateTime.class)
+          : row.getObject(index, LocalDateTime.class);
+    }
+    return value instanceof Date ? row.getObject(index, LocalDate.class) : value;
   }
 
   /** A random position between two IDs, for comparisons only. */
