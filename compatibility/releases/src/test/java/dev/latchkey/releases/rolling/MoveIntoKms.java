@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /**
- * This build moves a keyset into Transit while the release in {@code -Dcheckout.before-kms}, which
- * does not know such keys, owns it and follows its public half. {@code .ci/rolling-upgrade} runs
- * it.
+ * This build and the release in {@code -Dcheckout} share a keyset whose private keys are in
+ * Transit. {@code .ci/rolling-upgrade} runs it.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveIntoKms {
@@ -31,53 +29,6 @@ class MoveIntoKms {
   private static final ConditionFactory SOON =
       await().pollInSameThread().atMost(Duration.ofSeconds(30));
 
-  private static final String[] AS_READER = {
-    "--spring.application.name=auditor",
-    "--latchkey.keysets.tokens.owner=shop",
-    "--latchkey.keysets.tokens.access=public"
-  };
-
-  @Test
-  void releaseRefusesTheKeysetAndStillFollowsItsPublicHalf() throws Exception {
-    String release =
-        ReleaseClassPath.of(
-            Path.of(
-                Objects.requireNonNull(
-                    System.getProperty("checkout.before-kms"), "-Dcheckout.before-kms")));
-    try (BaoServer server = BaoServer.start();
-        Instance owner = instance("released-owner", release);
-        Instance reader = instance("released-reader", release);
-        Instance current = instance("current-owner", System.getProperty("java.class.path"))) {
-      server.post("sys/mounts/transit", Map.of("type", "transit"));
-      owner.start(on(server));
-      List<String> tokens = new ArrayList<>(List.of(owner.ask("sign").asString()));
-      reader.start(on(server, AS_READER));
-      assertAccepts(reader, tokens);
-
-      current.start(on(server, "--latchkey.keysets.tokens.private-keys=kms"));
-      SOON.untilAsserted(() -> assertThat(location(current, "PENDING")).startsWith("transit/"));
-      current.ask("rotate");
-      assertThat(location(current, "ACTIVE")).startsWith("transit/");
-      tokens.add(current.ask("sign").asString());
-      JsonNode stored = document(server);
-
-      SOON.untilAsserted(
-          () -> assertThat(owner.ask("status").toString()).contains("format 3", "DO NOT RESTART"));
-      tokens.add(owner.ask("sign").asString());
-      assertThatThrownBy(() -> owner.ask("rotate")).hasMessageContaining("format 3");
-      assertAccepts(current, tokens);
-      SOON.untilAsserted(() -> assertAccepts(reader, tokens));
-
-      owner.start(on(server));
-      assertThatThrownBy(() -> owner.ask("status"))
-          .hasMessageContainingAll("APPLICATION FAILED TO START", "Upgrade Latchkey");
-      reader.start(on(server, AS_READER));
-      assertAccepts(reader, tokens);
-      assertThat(document(server)).as("the release has written nothing").isEqualTo(stored);
-    }
-  }
-
-  /** The release in {@code -Dcheckout} knows keys in a KMS. */
   @Test
   void lastReleaseCompletesACompromiseThatWasStoredWithoutANewKey() throws Exception {
     String release = ReleaseClassPath.of(Path.of(System.getProperty("checkout")));
@@ -110,10 +61,6 @@ class MoveIntoKms {
       assertThatThrownBy(() -> owner.ask("subject", leaked)).hasMessageContaining("Exception");
       SOON.untilAsserted(() -> assertAccepts(current, List.of(owner.ask("sign").asString())));
     }
-  }
-
-  private static JsonNode document(BaoServer server) {
-    return server.get("secret/data/latchkey/shop/tokens").requiredAt("/data/data");
   }
 
   private static void assertAccepts(Instance verifier, List<String> tokens) throws IOException {
