@@ -34,7 +34,6 @@
     <module>module/aws-parameter-store</module>
     <module>module/aws-secrets-manager</module>
     <module>module/pkcs11</module>
-    <module>module/deprecated</module>
     <module>module/jwks</module>
     <module>module/jjwt</module>
     <module>module/security</module>

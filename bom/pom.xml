@@ -146,11 +146,6 @@
       </dependency>
       <dependency>
         <groupId>dev.latchkey</groupId>
-        <artifactId>latchkey-deprecated</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.latchkey</groupId>
         <artifactId>latchkey-jwks</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -86,10 +86,6 @@
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-reencryption</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-deprecated</artifactId>
-    </dependency>
   </dependencies>
 
   <build>

@@ -25,10 +25,6 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-deprecated</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-sql</artifactId>
     </dependency>
     <dependency>

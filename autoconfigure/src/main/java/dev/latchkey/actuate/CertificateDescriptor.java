@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * If the bundle has only trusted issuers and no certificate of its own, the first six components
  * and {@code issuer} are null.
  *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
+ *
  * @param serial the certificate's serial number, in Vault's format
  * @param keyType the type of the key, such as {@code ec-256}
  * @param signedBy the path in Vault that signed the certificate, or the development CA
@@ -37,30 +40,6 @@ public record CertificateDescriptor(
     List<String> problems,
     @Nullable String issuer) {
 
-  /** Creates a descriptor whose {@code issuer} is null. */
-  public CertificateDescriptor(
-      @Nullable String subject,
-      @Nullable String serial,
-      @Nullable String keyType,
-      @Nullable String signedBy,
-      @Nullable Instant expires,
-      @Nullable Instant nextRenewal,
-      List<String> trusts,
-      Instant trustConfirmed,
-      List<String> problems) {
-    this(
-        subject,
-        serial,
-        keyType,
-        signedBy,
-        expires,
-        nextRenewal,
-        trusts,
-        trustConfirmed,
-        problems,
-        null);
-  }
-
   /**
    * Result of an action on a certificate.
    *
@@ -70,18 +49,12 @@ public record CertificateDescriptor(
   @JsonPropertyOrder({"message", "action", "certificate"})
   @JsonAdapter(GsonForm.class)
   public record Performed(
-      String action, CertificateDescriptor certificate, @Nullable String message) {
-
-    /** Creates a result without a message. */
-    public Performed(String action, CertificateDescriptor certificate) {
-      this(action, certificate, null);
-    }
-  }
+      String action, CertificateDescriptor certificate, @Nullable String message) {}
 
   /** Describes a bundle that has trusted issuers, but no certificate of its own. */
   public static CertificateDescriptor ofTrustOnly(
       List<String> trusts, Instant trustConfirmed, List<String> problems) {
     return new CertificateDescriptor(
-        null, null, null, null, null, null, trusts, trustConfirmed, problems);
+        null, null, null, null, null, null, trusts, trustConfirmed, problems, null);
   }
 }

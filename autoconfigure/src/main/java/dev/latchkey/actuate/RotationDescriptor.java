@@ -25,7 +25,6 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.OverdueKeys;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretStatus;
 import java.time.Duration;
@@ -35,12 +34,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Response of the {@code rotation} endpoint. It is built from metadata only and never contains key
  * material.
+ *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
  *
  * @param status {@code ok}, or {@code attention} if something requires a person
  * @param attention what that is, each with the command that helps
@@ -77,117 +78,15 @@ public record RotationDescriptor(
     hiddenReferences = hiddenReferences == null ? List.of() : List.copyOf(hiddenReferences);
   }
 
-  /** The state of an application without hidden references. */
-  public RotationDescriptor(
-      String status,
-      List<String> attention,
-      @Nullable Store store,
-      @Nullable Freshness freshness,
-      Map<String, Keyset> keysets,
-      Map<String, SecretDescriptor> secrets,
-      List<Lookup> lookups,
-      Map<String, CertificateDescriptor> certificates,
-      @Nullable String application,
-      @Nullable String instance,
-      @Nullable Instant lastBackup) {
-    this(
-        status,
-        attention,
-        store,
-        freshness,
-        keysets,
-        secrets,
-        lookups,
-        certificates,
-        application,
-        instance,
-        lastBackup,
-        List.of());
-  }
-
-  /** The state of an application without a backup. */
-  public RotationDescriptor(
-      String status,
-      List<String> attention,
-      @Nullable Store store,
-      @Nullable Freshness freshness,
-      Map<String, Keyset> keysets,
-      Map<String, SecretDescriptor> secrets,
-      List<Lookup> lookups,
-      Map<String, CertificateDescriptor> certificates,
-      @Nullable String application,
-      @Nullable String instance) {
-    this(
-        status,
-        attention,
-        store,
-        freshness,
-        keysets,
-        secrets,
-        lookups,
-        certificates,
-        application,
-        instance,
-        null);
-  }
-
-  /** The state of an instance without a name. */
-  public RotationDescriptor(
-      String status,
-      List<String> attention,
-      @Nullable Store store,
-      @Nullable Freshness freshness,
-      Map<String, Keyset> keysets,
-      Map<String, SecretDescriptor> secrets,
-      List<Lookup> lookups,
-      Map<String, CertificateDescriptor> certificates) {
-    this(status, attention, store, freshness, keysets, secrets, lookups, certificates, null, null);
-  }
-
-  /** The state of an application without certificates. */
-  public RotationDescriptor(
-      String status,
-      List<String> attention,
-      @Nullable Store store,
-      @Nullable Freshness freshness,
-      Map<String, Keyset> keysets,
-      Map<String, SecretDescriptor> secrets,
-      List<Lookup> lookups) {
-    this(status, attention, store, freshness, keysets, secrets, lookups, Map.of());
-  }
-
   /** Describes what is in memory, without a request to the store. */
-  public static RotationDescriptor of(
-      RotationStatus status,
-      Map<String, SecretStatus> secretStatus,
-      List<LookupStatus> lookups,
-      Optional<String> storeProblem) {
-    return of(status, secretStatus, lookups, Map.of(), storeProblem);
-  }
-
-  /** Describes what is in memory, certificates included. */
-  public static RotationDescriptor of(
-      RotationStatus status,
-      Map<String, SecretStatus> secretStatus,
-      List<LookupStatus> lookups,
-      Map<String, CertificateDescriptor> certificates,
-      Optional<String> storeProblem) {
-    return describing(
-        status,
-        secretStatus,
-        lookups,
-        certificates,
-        Attention.of(status, secretStatus, certificates, storeProblem, List.of()),
-        null);
-  }
-
-  static RotationDescriptor describing(
+  public static RotationDescriptor describing(
       RotationStatus status,
       Map<String, SecretStatus> secretStatus,
       List<LookupStatus> lookups,
       Map<String, CertificateDescriptor> certificates,
       List<Problem> problems,
-      @Nullable String application) {
+      @Nullable String application,
+      @Nullable String instance) {
     Map<String, SecretDescriptor> secrets = new LinkedHashMap<>();
     secretStatus.forEach((name, each) -> secrets.put(name, SecretDescriptor.of(each)));
     Map<String, Keyset> keysets = new LinkedHashMap<>();
@@ -202,8 +101,9 @@ public record RotationDescriptor(
         lookups.stream().map(Lookup::of).toList(),
         certificates,
         application,
-        InstanceName.get(),
-        status instanceof RotationService service ? service.lastBackup().orElse(null) : null);
+        instance,
+        status instanceof RotationService service ? service.lastBackup().orElse(null) : null,
+        List.of());
   }
 
   RotationDescriptor with(List<HiddenReference> hidden) {
@@ -318,78 +218,8 @@ public record RotationDescriptor(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeysetStatus.Data> data,
       KeysetStatus.@Nullable Signing signing) {
 
-    /** A keyset whose keys are all local. */
-    public Keyset(
-        String owner,
-        String access,
-        String template,
-        List<String> primitives,
-        long generation,
-        Freshness freshness,
-        @Nullable Policy policy,
-        Next next,
-        Object activeKeyTotal,
-        List<Key> keys,
-        @Nullable Kms kms,
-        @Nullable List<String> commands,
-        KeysetStatus.@Nullable Reencryption reencryption,
-        @Nullable String problem,
-        List<KeysetStatus.Data> data) {
-      this(
-          owner,
-          access,
-          template,
-          primitives,
-          generation,
-          freshness,
-          policy,
-          next,
-          activeKeyTotal,
-          keys,
-          kms,
-          commands,
-          reencryption,
-          problem,
-          data,
-          null);
-    }
-
     public Keyset {
       data = data == null ? List.of() : List.copyOf(data);
-    }
-
-    /** A keyset without known data. */
-    public Keyset(
-        String owner,
-        String access,
-        String template,
-        List<String> primitives,
-        long generation,
-        Freshness freshness,
-        @Nullable Policy policy,
-        Next next,
-        Object activeKeyTotal,
-        List<Key> keys,
-        @Nullable Kms kms,
-        @Nullable List<String> commands,
-        KeysetStatus.@Nullable Reencryption reencryption,
-        @Nullable String problem) {
-      this(
-          owner,
-          access,
-          template,
-          primitives,
-          generation,
-          freshness,
-          policy,
-          next,
-          activeKeyTotal,
-          keys,
-          kms,
-          commands,
-          reencryption,
-          problem,
-          List.of());
     }
 
     static Keyset of(KeysetStatus status) {
@@ -530,75 +360,6 @@ public record RotationDescriptor(
       @Nullable Instant destroyableFrom,
       @Nullable String keptBy) {
 
-    /** A key that no data keeps past its {@code decrypt-for}. */
-    public Key(
-        String id,
-        @Nullable String kid,
-        KeyState state,
-        boolean compromised,
-        String template,
-        String propagation,
-        Map<String, Instant> times,
-        Operations operations,
-        @Nullable Destruction destruction,
-        KeysetStatus.@Nullable References references,
-        @Nullable Instant destroyableFrom) {
-      this(
-          id,
-          kid,
-          state,
-          compromised,
-          template,
-          propagation,
-          times,
-          operations,
-          destruction,
-          references,
-          destroyableFrom,
-          null);
-    }
-
-    /** A key that is not scheduled for destruction. */
-    public Key(
-        String id,
-        @Nullable String kid,
-        KeyState state,
-        boolean compromised,
-        String template,
-        String propagation,
-        Map<String, Instant> times,
-        Operations operations,
-        @Nullable Destruction destruction,
-        KeysetStatus.@Nullable References references) {
-      this(
-          id,
-          kid,
-          state,
-          compromised,
-          template,
-          propagation,
-          times,
-          operations,
-          destruction,
-          references,
-          null);
-    }
-
-    /** A key whose data was not counted. */
-    public Key(
-        String id,
-        @Nullable String kid,
-        KeyState state,
-        boolean compromised,
-        String template,
-        String propagation,
-        Map<String, Instant> times,
-        Operations operations,
-        @Nullable Destruction destruction) {
-      this(
-          id, kid, state, compromised, template, propagation, times, operations, destruction, null);
-    }
-
     static Key of(KeyMetadata key, KeysetStatus keyset) {
       KeyUsage usage = keyset.usage().getOrDefault(key.id(), KeyUsage.NONE);
       Duration wait = keyset.access().owns() ? keyset.policy().destructionWait() : null;
@@ -678,11 +439,6 @@ public record RotationDescriptor(
   @JsonAdapter(GsonForm.class)
   public record Performed(
       String action, Keyset keyset, @Nullable String risk, @Nullable String message) {
-
-    /** A result without a message. */
-    public Performed(String action, Keyset keyset, @Nullable String risk) {
-      this(action, keyset, risk, null);
-    }
 
     /** Returns whether the destruction of the given key is incomplete. */
     boolean isOpen(@Nullable String key) {

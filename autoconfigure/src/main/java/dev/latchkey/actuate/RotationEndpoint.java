@@ -10,7 +10,6 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.ProblemList;
-import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
@@ -51,62 +50,10 @@ public class RotationEndpoint implements EnvironmentAware {
   private volatile Environment environment = new StandardEnvironment();
 
   /**
+   * @param problems the problems of all modules
    * @param lookups what properties looked up at startup
-   * @param storeProblem what an operator has to do so that the store stays available, if anything
    * @param events receives who requested which action, for the audit trail
    */
-  public RotationEndpoint(
-      RotationService rotation,
-      RotatingSecrets secrets,
-      Supplier<List<LookupStatus>> lookups,
-      Supplier<Optional<String>> storeProblem,
-      ApplicationEventPublisher events) {
-    this(rotation, secrets, RotatingCertificates.NONE, lookups, storeProblem, events);
-  }
-
-  /** An endpoint that also shows certificates, and renews them. */
-  public RotationEndpoint(
-      RotationService rotation,
-      RotatingSecrets secrets,
-      RotatingCertificates certificates,
-      Supplier<List<LookupStatus>> lookups,
-      Supplier<Optional<String>> storeProblem,
-      ApplicationEventPublisher events) {
-    this(rotation, secrets, certificates, lookups, List::of, storeProblem, events);
-  }
-
-  /**
-   * An endpoint for an application whose properties follow their secrets.
-   *
-   * @param lookupProblems what an operator has to do about these properties
-   */
-  public RotationEndpoint(
-      RotationService rotation,
-      RotatingSecrets secrets,
-      RotatingCertificates certificates,
-      Supplier<List<LookupStatus>> lookups,
-      Supplier<List<String>> lookupProblems,
-      Supplier<Optional<String>> storeProblem,
-      ApplicationEventPublisher events) {
-    this(
-        new ProblemList(
-            List.<ProblemSource>of(
-                () ->
-                    Attention.of(
-                        rotation,
-                        secrets.status(),
-                        certificates.status(),
-                        storeProblem.get(),
-                        lookupProblems.get()))),
-        keyset -> List.of(),
-        rotation,
-        secrets,
-        certificates,
-        lookups,
-        events);
-  }
-
-  /** The endpoint that auto-configuration creates. It shows the problems of all modules. */
   public RotationEndpoint(
       ProblemList problems,
       ColumnStatusSource columns,

@@ -120,8 +120,6 @@ public class RotationEndpointWebExtension {
    * commands if an operator must complete the action; 400 for an unknown action; 404 for an unknown
    * name; 409 if the action is not allowed, not yet, or makes the document too large for the store;
    * 503 if the store is unavailable; 502 if the store refuses the request.
-   *
-   * <p>Requests reach only this variant, so a subclass overrides this one.
    */
   @WriteOperation
   public WebEndpointResponse<?> perform(
@@ -153,27 +151,6 @@ public class RotationEndpointWebExtension {
     } catch (LatchkeyException ex) {
       return refusal(502, ex.getMessage(), ex.action(), null);
     }
-  }
-
-  /** Performs an action without a rate. */
-  public WebEndpointResponse<?> perform(
-      String name,
-      @Nullable String action,
-      @Nullable String key,
-      @Nullable String data,
-      @Nullable Boolean force,
-      SecurityContext security) {
-    return perform(name, action, key, data, force, null, security);
-  }
-
-  /** Performs an action that takes no name of data. */
-  public WebEndpointResponse<?> perform(
-      String name,
-      @Nullable String action,
-      @Nullable String key,
-      @Nullable Boolean force,
-      SecurityContext security) {
-    return perform(name, action, key, null, force, security);
   }
 
   private static String user(SecurityContext security) {

@@ -28,6 +28,7 @@ import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
+import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.secret.LookupStatus;
@@ -98,7 +99,13 @@ public final class RotationOperations {
 
   private RotationDescriptor describe(List<Problem> current, @Nullable String application) {
     return RotationDescriptor.describing(
-        rotation, secrets.status(), lookups.get(), certificates.status(), current, application);
+        rotation,
+        secrets.status(),
+        lookups.get(),
+        certificates.status(),
+        current,
+        application,
+        InstanceName.get());
   }
 
   /** Returns the descriptor of a keyset, secret or certificate, or null if the name is unknown. */
@@ -110,12 +117,7 @@ public final class RotationOperations {
         .orElseGet(() -> certificates.status().get(name));
   }
 
-  /** Returns the status as an HTML page. */
-  public String page(@Nullable String application, PageText text) {
-    return page(application, List.of(), text);
-  }
-
-  /** Returns the HTML page, and includes the references that another value overrides. */
+  /** Returns the status as an HTML page, with the references that another value overrides. */
   public String page(@Nullable String application, List<HiddenReference> hidden, PageText text) {
     List<Problem> current = problems.current();
     return RotationPage.of(describe(current, application).with(hidden), current, this::notes, text);
@@ -137,25 +139,6 @@ public final class RotationOperations {
   public List<DigestEntry> digest(List<Problem> shown, Set<String> advised, PageText text) {
     return new ProblemDigest(describe(shown, null).keysets(), text)
         .entries(shown, advised, this::notes);
-  }
-
-  /**
-   * Returns the suggested tasks for a keyset, except those of its columns and its problems.
-   *
-   * @deprecated use {@link #digest}
-   */
-  @Deprecated
-  public List<String> tasks(String name, RotationDescriptor.Keyset keyset, PageText text) {
-    List<String> offered =
-        problems.peek().stream().flatMap(it -> it.remedy().commands().stream()).toList();
-    return Suggestion.open(keyset, notes(name), text.now())
-        .filter(each -> !offered.contains(text.commands().request(name, each.request())))
-        .map(
-            each ->
-                "%s. %s Run `%s`."
-                    .formatted(
-                        each.title(), each.effect(), text.commands().request(name, each.request())))
-        .toList();
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.latchkey.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.google.gson.annotations.JsonAdapter;
 import dev.latchkey.actuate.internal.text.GsonForm;
@@ -15,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A rotating secret and its state. It is built from metadata only and never contains a value.
+ *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
  *
  * @param reference the reference to the path of the secret
  * @param kind {@code kv}, {@code lease} or {@code static-role}
@@ -39,18 +41,6 @@ public record SecretDescriptor(
     boolean stale,
     @Nullable Lease lease,
     @Nullable String problem) {
-
-  /**
-   * Another name of {@link #stale()}.
-   *
-   * @deprecated use {@link #stale()}
-   */
-  @Deprecated
-  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-  @SuppressWarnings("InlineMeSuggester")
-  public boolean withheld() {
-    return stale;
-  }
 
   /** Describes a secret. */
   public static SecretDescriptor of(SecretStatus status) {
@@ -116,11 +106,5 @@ public record SecretDescriptor(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonPropertyOrder({"message", "action", "secret"})
   @JsonAdapter(GsonForm.class)
-  public record Performed(String action, SecretDescriptor secret, @Nullable String message) {
-
-    /** A result without a message. */
-    public Performed(String action, SecretDescriptor secret) {
-      this(action, secret, null);
-    }
-  }
+  public record Performed(String action, SecretDescriptor secret, @Nullable String message) {}
 }

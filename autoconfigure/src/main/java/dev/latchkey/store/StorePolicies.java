@@ -69,22 +69,12 @@ public interface StorePolicies {
       List<String> documents,
       @Nullable SigningAlgorithm signsInKms) {
 
-    /** A keyset whose keys are local. */
-    public Keyset(
-        KeysetId id,
-        KeysetAccess access,
-        boolean publicKeys,
-        boolean createIfAbsent,
-        List<String> documents) {
-      this(id, access, publicKeys, createIfAbsent, documents, null);
-    }
-
     public Keyset {
       documents = List.copyOf(documents);
     }
 
     public Keyset(KeysetId id, KeysetAccess access, boolean publicKeys, boolean createIfAbsent) {
-      this(id, access, publicKeys, createIfAbsent, List.of());
+      this(id, access, publicKeys, createIfAbsent, List.of(), null);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -23,7 +24,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -47,7 +47,8 @@ class ForeignKeysetEndpointTests {
     for (KeyAction action : KeyAction.values()) {
       String key = action.needsKey() ? "1" : null;
       WebEndpointResponse<?> response =
-          web.perform("invoices", action.text(), key, true, mock(SecurityContext.class));
+          web.perform(
+              "invoices", action.text(), key, null, true, null, mock(SecurityContext.class));
 
       assertThat(response.getStatus()).as(action.text()).isEqualTo(409);
       assertThat(response.getBody())
@@ -95,7 +96,13 @@ class ForeignKeysetEndpointTests {
     RotationService service = new RotationService(registry, List.of(reader), () -> null);
     service.open(Runnable::run);
     return new RotationEndpoint(
-        service, mock(RotatingSecrets.class), List::of, Optional::empty, event -> {});
+        new ProblemList(List.of(service)),
+        keyset -> List.of(),
+        service,
+        mock(RotatingSecrets.class),
+        RotatingCertificates.NONE,
+        List::of,
+        event -> {});
   }
 
   private static KeysetRegistry registry(KeysetAccess access) {

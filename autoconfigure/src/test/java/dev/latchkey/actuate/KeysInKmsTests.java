@@ -148,7 +148,14 @@ class KeysInKmsTests {
   }
 
   private static RotationDescriptor describe(RotationService rotation) {
-    return RotationDescriptor.of(rotation, Map.of(), List.of(), Optional.empty());
+    return RotationDescriptor.describing(
+        rotation,
+        Map.of(),
+        List.of(),
+        Map.of(),
+        new ProblemList(List.of(rotation)).current(),
+        null,
+        null);
   }
 
   private static String health(RotationService rotation) {

@@ -38,7 +38,7 @@ final class PageRowsTests {
 
   private final List<RotationDescriptor.Key> keys = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
-  private List<Data> data = List.of(new Data(COLUMN, true, false));
+  private List<Data> data = List.of(new Data(COLUMN, true, false, false));
   private Next next = new Next("promote", "9", inDays(54), null);
   private @Nullable String period = "90d";
   private @Nullable String failure;
@@ -273,13 +273,22 @@ final class PageRowsTests {
         Map.of(
             "web",
             new CertificateDescriptor(
-                "CN=shop", "1a", "ec-256", "pki", inDays(20), inDays(5), List.of(), NOW, List.of()),
+                "CN=shop",
+                "1a",
+                "ec-256",
+                "pki",
+                inDays(20),
+                inDays(5),
+                List.of(),
+                NOW,
+                List.of(),
+                null),
             "peers",
             CertificateDescriptor.ofTrustOnly(List.of("CN=Root"), NOW, List.of()));
 
     String page =
         RotationPageTests.page(
-            new RotationDescriptor(
+            Descriptors.application(
                 "ok",
                 List.of(),
                 null,
@@ -334,7 +343,8 @@ final class PageRowsTests {
             inDays(fails ? -3 : 1),
             List.of(),
             NOW,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(rows.secret("db", secret, Optional.empty()).text()).contains(expected);
     assertThat(rows.certificate("web", certificate, Optional.empty()).text())
@@ -367,7 +377,8 @@ final class PageRowsTests {
 
   private String page(Map<String, Keyset> keysets) {
     return RotationPage.of(
-        new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()),
+        Descriptors.application(
+            "ok", List.of(), null, null, keysets, Map.of(), List.of(), Map.of()),
         problems,
         name -> notes,
         TEXT);
@@ -391,7 +402,7 @@ final class PageRowsTests {
   }
 
   private Keyset keyset() {
-    return new Keyset(
+    return Descriptors.keyset(
         "shop",
         "own",
         "AES256_GCM",

@@ -263,13 +263,14 @@ class ProblemDigestTests {
         new Operations(0, 0, null),
         destruction,
         null,
-        from);
+        from,
+        null);
   }
 
   private void add(String name, RotationDescriptor.Key... keys) {
     keysets.put(
         name,
-        new Keyset(
+        Descriptors.keyset(
             "shop",
             "own",
             "AES256_GCM",
@@ -283,7 +284,8 @@ class ProblemDigestTests {
             null,
             null,
             null,
-            null));
+            null,
+            List.of()));
   }
 
   private List<DigestEntry> entries(Commands commands, Problem... problems) {

@@ -22,7 +22,6 @@ import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
@@ -113,8 +112,15 @@ class RotationPageTests {
   @Test
   void advisesACommandOnlyIfSomethingIsToBeDone() {
     RotationDescriptor healthy =
-        new RotationDescriptor(
-            "ok", List.of(), null, null, example().keysets(), example().secrets(), List.of());
+        Descriptors.application(
+            "ok",
+            List.of(),
+            null,
+            null,
+            example().keysets(),
+            example().secrets(),
+            List.of(),
+            Map.of());
 
     assertThat(page(healthy)).contains("This page is read-only").doesNotContain("curl");
     assertThat(page(example())).containsOnlyOnce("Read it now").doesNotContain("schedule-destroy");
@@ -146,7 +152,7 @@ class RotationPageTests {
     String column = "rows of customer.iban";
     Keyset like = keyset("AES256_GCM", null);
     Key retired =
-        new Key(
+        Descriptors.key(
             "1",
             null,
             KeyState.RETIRED,
@@ -158,7 +164,7 @@ class RotationPageTests {
             null,
             new KeysetStatus.References(rows, ago(20), isComplete, Map.of(column, rows)));
     Keyset keyset =
-        new Keyset(
+        Descriptors.keyset(
             "shop",
             "own",
             "AES256_GCM",
@@ -174,19 +180,20 @@ class RotationPageTests {
                 key("3", KeyState.PENDING, "pending", 0)),
             null,
             null,
-            new Reencryption(
+            Descriptors.run(
                 "ann", ago(60), null, null, false, 1200, 1200, 0, 0L, 0, null, "1", true),
             null,
-            List.of(new KeysetStatus.Data(column, true, true)));
+            List.of(new KeysetStatus.Data(column, true, true, false)));
     return page(
-        new RotationDescriptor(
+        Descriptors.application(
             "ok",
             List.of(),
             new Store("vault"),
             FRESH,
             Map.of("customers", keyset),
             Map.of(),
-            List.of()));
+            List.of(),
+            Map.of()));
   }
 
   @Test
@@ -243,8 +250,8 @@ class RotationPageTests {
   }
 
   private static RotationDescriptor withoutKeysets(Map<String, SecretDescriptor> secrets) {
-    return new RotationDescriptor(
-        "ok", List.of(), null, null, Map.of(), secrets, example().lookups());
+    return Descriptors.application(
+        "ok", List.of(), null, null, Map.of(), secrets, example().lookups(), Map.of());
   }
 
   @Test
@@ -274,14 +281,15 @@ class RotationPageTests {
                 .send(Request.forget(html))
                 .risking(html)
                 .about(Subject.keyset(html)),
-            new RotationDescriptor(
+            Descriptors.application(
                 "attention",
                 List.of(html),
                 new Store(html),
                 FRESH,
                 Map.of(html, keyset),
                 Map.of(html, secret(html, null)),
-                List.of(new Lookup(html, html, 1L, NOW, false))));
+                List.of(new Lookup(html, html, 1L, NOW, false)),
+                Map.of()));
 
     assertThat(page)
         .doesNotContain("<img")
@@ -306,14 +314,15 @@ class RotationPageTests {
     String page =
         page(
             KIND.reported("it is frozen").about(Subject.keyset("keyset-500")),
-            new RotationDescriptor(
+            Descriptors.application(
                 "attention",
                 List.of("it is frozen"),
                 new Store("vault"),
                 FRESH,
                 keysets,
                 Map.of(),
-                List.of()));
+                List.of(),
+                Map.of()));
 
     assertThat(page.split("<details class=\"row\"")).hasSize(1001);
     assertThat(page).doesNotContain(" open>");
@@ -334,7 +343,7 @@ class RotationPageTests {
   }
 
   static RotationDescriptor example() {
-    return new RotationDescriptor(
+    return Descriptors.application(
         "attention",
         PROBLEMS.stream().map(Problem::asText).toList(),
         new Store("vault"),
@@ -364,12 +373,13 @@ class RotationPageTests {
                 "vault@secret/orders-db#password",
                 3L,
                 ago(3600),
-                false)));
+                false)),
+        Map.of());
   }
 
   private static Keyset keyset(String template, String blockedBy) {
     Instant next = NOW.plus(Duration.ofDays(90));
-    return new Keyset(
+    return Descriptors.keyset(
         "shop",
         "own",
         template,
@@ -400,9 +410,22 @@ class RotationPageTests {
         null,
         blockedBy == null
             ? null
-            : new Reencryption(
-                "ann", ago(60), "a", "rows of customer.iban", false, 750, 700, 1, 250L, 50, null),
-        null);
+            : Descriptors.run(
+                "ann",
+                ago(60),
+                "a",
+                "rows of customer.iban",
+                false,
+                750,
+                700,
+                1,
+                250L,
+                50,
+                null,
+                null,
+                false),
+        null,
+        List.of());
   }
 
   private static Key key(String id, KeyState state, Object... daysAgo) {
@@ -410,8 +433,17 @@ class RotationPageTests {
     for (int i = 0; i < daysAgo.length; i += 2) {
       times.put((String) daysAgo[i], NOW.minus(Duration.ofDays((Integer) daysAgo[i + 1])));
     }
-    return new Key(
-        id, null, state, false, "AES256_GCM", "24h", times, new Operations(1200, 340, null), null);
+    return Descriptors.key(
+        id,
+        null,
+        state,
+        false,
+        "AES256_GCM",
+        "24h",
+        times,
+        new Operations(1200, 340, null),
+        null,
+        null);
   }
 
   private static SecretDescriptor secret(String reference, SecretDescriptor.Lease lease) {

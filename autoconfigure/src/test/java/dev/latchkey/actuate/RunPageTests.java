@@ -84,7 +84,7 @@ class RunPageTests {
   }
 
   private static Reencryption run(String instance, String problem, long changed) {
-    return new Reencryption(
+    return Descriptors.run(
         "ann",
         NOW.minusSeconds(60),
         instance,
@@ -103,7 +103,7 @@ class RunPageTests {
   private static Keyset keyset(Reencryption run, int ageOfCount, long rows) {
     Keyset like = RotationPageTests.example().keysets().get("orders");
     RotationDescriptor.Key active =
-        new RotationDescriptor.Key(
+        Descriptors.key(
             "2",
             null,
             KeyState.ACTIVE,
@@ -115,7 +115,7 @@ class RunPageTests {
             null,
             new KeysetStatus.References(
                 rows, NOW.minusSeconds(ageOfCount), true, Map.of(COLUMN, rows)));
-    return new Keyset(
+    return Descriptors.keyset(
         like.owner(),
         like.access(),
         like.template(),
@@ -130,7 +130,7 @@ class RunPageTests {
         null,
         run,
         null,
-        List.of(new KeysetStatus.Data(COLUMN, true, false)));
+        List.of(new KeysetStatus.Data(COLUMN, true, false, false)));
   }
 
   private static String page(Keyset keyset, int copies) {
@@ -149,7 +149,8 @@ class RunPageTests {
     IntStream.range(0, copies).forEach(it -> keysets.put("keyset-" + it, keyset));
     RunState run = new RunState(phase, claim, false, List.of(), null, null);
     return RotationPage.of(
-        new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()),
+        Descriptors.application(
+            "ok", List.of(), null, null, keysets, Map.of(), List.of(), Map.of()),
         List.of(),
         name -> new KeysetNotes(List.of(), null, null, Set.of(), run, () -> false),
         RotationPageTests.TEXT);

@@ -99,7 +99,7 @@ class SecretEndpointTests {
     JsonNode payments = get("rotation/payments", 200);
     assertThat(payments).isEqualTo(rotation.at("/secrets/payments"));
     assertThat(payments.propertyNames())
-        .containsExactly("reference", "kind", "version", "times", "maxAge", "stale", "withheld");
+        .containsExactly("reference", "kind", "version", "times", "maxAge", "stale");
     assertThat(payments.at("/reference").asString()).isEqualTo("vault@secret/payments");
     assertThat(payments.at("/kind").asString()).isEqualTo("kv");
     assertThat(payments.at("/version").asLong()).isEqualTo(1);

@@ -3,7 +3,9 @@ package dev.latchkey.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
@@ -11,8 +13,6 @@ import dev.latchkey.store.Backend;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -39,11 +39,10 @@ final class WrongClockTests {
             "latchkey.keysets.orders.template=AES256_GCM")
         .run(
             context -> {
-              RotationStatus status = context.getBean(RotationStatus.class);
+              RotationService status = context.getBean(RotationService.class);
 
-              assertThat(
-                      RotationDescriptor.of(status, Map.of(), List.of(), Optional.empty())
-                          .attention())
+              assertThat(new ProblemList(List.of(status)).current())
+                  .map(Problem::asText)
                   .singleElement()
                   .asString()
                   .contains("clock is 8d ahead", "cards, orders");

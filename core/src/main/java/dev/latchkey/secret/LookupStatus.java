@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A secret that a property looked up at startup. Holds no value.
  *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
+ *
  * @param property the property that refers to it
  * @param reference the reference
  * @param version the store's version of the path; null if the store keeps none

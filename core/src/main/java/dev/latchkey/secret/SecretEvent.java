@@ -7,7 +7,6 @@ import dev.latchkey.secret.SecretValue.Kind;
  *
  * @since 0.1
  */
-@SuppressWarnings("deprecation")
 public sealed interface SecretEvent {
 
   /** The secret's name. */
@@ -38,24 +37,8 @@ public sealed interface SecretEvent {
    * The secret is stale: the store has not confirmed it for longer than its maximum age, and
    * Latchkey refuses to serve it.
    */
-  record SecretExpired(String secret) implements SecretEvent, SecretWithheld {}
+  record SecretExpired(String secret) implements SecretEvent {}
 
   /** The store confirmed a secret that was stale, and Latchkey serves it again. */
-  record SecretConfirmed(String secret) implements SecretEvent, SecretGivenAgain {}
-
-  /**
-   * The former name of {@link SecretExpired}. As a supertype, it needs no second event.
-   *
-   * @deprecated use {@link SecretExpired}
-   */
-  @Deprecated(since = "0.1")
-  sealed interface SecretWithheld extends SecretEvent {}
-
-  /**
-   * The former name of {@link SecretConfirmed}.
-   *
-   * @deprecated use {@link SecretConfirmed}
-   */
-  @Deprecated(since = "0.1")
-  sealed interface SecretGivenAgain extends SecretEvent {}
+  record SecretConfirmed(String secret) implements SecretEvent {}
 }

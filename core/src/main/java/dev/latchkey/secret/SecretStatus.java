@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status of a rotating secret. It holds no value.
  *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
+ *
  * @param reference the path that it is read from
  * @param maxAge how long it is served without being confirmed by its store; null if indefinitely
  * @param kind how it changes
@@ -35,16 +38,6 @@ public record SecretStatus(
     @Nullable LeaseStatus lease,
     @Nullable String problem,
     Counts counts) {
-
-  /**
-   * The former name of {@link #stale}.
-   *
-   * @deprecated use {@link #stale}
-   */
-  @Deprecated(since = "0.1")
-  public boolean withheld() {
-    return stale;
-  }
 
   /**
    * The status of a lease, by this machine's clock.

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
-@SuppressWarnings("deprecation")
-public final class SecretValue implements SecretVersion {
+public final class SecretValue {
 
   private final String path;
   private final Map<String, @Nullable Object> values;
@@ -161,7 +160,6 @@ public final class SecretValue implements SecretVersion {
    *
    * @throws IllegalStateException if the value is not from a {@link RotatingSecret}
    */
-  @Override
   public Instant readAt() {
     if (readAt == null) {
       throw new IllegalStateException("No rotating secret has read this value of " + path);
@@ -184,7 +182,6 @@ public final class SecretValue implements SecretVersion {
    *
    * @throws LatchkeyException if there is no such field, or if it has no text
    */
-  @Override
   public String get(String field) {
     Object direct = values.get(field);
     if (direct != null) {
@@ -209,7 +206,6 @@ public final class SecretValue implements SecretVersion {
   }
 
   /** The names of its fields, in the store's order. */
-  @Override
   public Set<String> fields() {
     if (!values.containsKey("")) {
       return values.keySet();
@@ -248,7 +244,6 @@ public final class SecretValue implements SecretVersion {
    * The store's version number if the store keeps versions. Otherwise a rotating secret counts the
    * versions that this instance has seen, from 1; a value fresh from such a store has 0.
    */
-  @Override
   public long version() {
     return version;
   }
@@ -269,7 +264,6 @@ public final class SecretValue implements SecretVersion {
   }
 
   /** The lease as it was granted; empty unless the credentials are leased. */
-  @Override
   public Optional<Lease> lease() {
     return Optional.ofNullable(lease);
   }
@@ -296,7 +290,7 @@ public final class SecretValue implements SecretVersion {
   }
 
   /** How a secret changes. Latchkey detects the kind from the store's response. */
-  public enum Kind implements SecretKind {
+  public enum Kind {
 
     /** An operator or a program writes new versions; Latchkey polls the store for them. */
     KV,

@@ -172,7 +172,6 @@ class EndpointPageTests {
   @ValueSource(classes = {RotationEvent.class, SecretEvent.class, CertificateEvent.class})
   void listsEveryEvent(Class<?> events) {
     assertThat(events.getPermittedSubclasses())
-        .filteredOn(each -> !each.isAnnotationPresent(Deprecated.class))
         .isNotEmpty()
         .allSatisfy(each -> assertThat(METERS.text()).contains("`" + each.getSimpleName() + "`"));
   }

@@ -27,7 +27,8 @@ class PoliciesPageTests {
                     KeysetAccess.OWN,
                     false,
                     true,
-                    List.of("reencryption"))),
+                    List.of("reencryption"),
+                    null)),
             List.of(PolicyLine.allowing("secret/data/orders-db", "read")),
             null);
 

@@ -41,8 +41,6 @@ final class SourceText {
   private static final Pattern TYPE =
       Pattern.compile("(?m)^[\\w \\t@]*\\b(?:class|interface|enum|record)\\s+([A-Z]\\w*)");
 
-  private static final Pattern DEPRECATED = Pattern.compile("@Deprecated.*\\n\\z");
-
   private SourceText() {}
 
   static String of(String fileName, String content) {
@@ -82,17 +80,9 @@ final class SourceText {
     return syntax.startsWith("`") && !syntax.startsWith("```");
   }
 
-  /**
-   * Returns where types are declared, with their names as words in group 1. A deprecated type keeps
-   * the name that it was released with, and so do the types in it.
-   */
+  /** Returns where types are declared, with their names as words in group 1. */
   static Stream<MatchResult> types(String content) {
-    if (content.contains("\n@Deprecated")) {
-      return Stream.empty();
-    }
-    return TYPE.matcher(content)
-        .results()
-        .filter(type -> !DEPRECATED.matcher(content).region(0, type.start()).find());
+    return TYPE.matcher(content).results();
   }
 
   /** Splits a camel-case name, such as {@code KeyUsageLimitApproaching}, into words. */

@@ -143,9 +143,6 @@ record ArchitectureRules(String root) {
       house =
           room(house, client, "client", "check", "secret", "autoconfigure", "internal", "property");
     }
-    house = room(house, "keyset", "key");
-    house = room(house, "rotation", "key", "keyset");
-    house = room(house, "deprecated", "key", "keyset", "rotation");
     house = room(house, "sql");
     house =
         room(
@@ -153,8 +150,6 @@ record ArchitectureRules(String root) {
             "reencryption",
             "client",
             "sql",
-            "keyset",
-            "rotation",
             "key",
             "follow",
             "internal",

@@ -30,11 +30,10 @@ record Rooms(List<JavaClass> types) {
     return sorted.get((int) Math.ceil(sorted.size() * part) - 1);
   }
 
-  /** Public types outside of packages marked internal, without former names of other types. */
+  /** Public types outside of packages marked internal. */
   List<JavaClass> nameable() {
     return types.stream()
         .filter(each -> each.getModifiers().contains(JavaModifier.PUBLIC))
-        .filter(each -> !each.isAnnotatedWith(Deprecated.class))
         .filter(each -> !List.of(each.getPackageName().split("\\.")).contains("internal"))
         .toList();
   }

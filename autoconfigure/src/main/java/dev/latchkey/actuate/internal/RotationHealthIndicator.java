@@ -88,7 +88,6 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     detail.put("confirmed", status.confirmedAt().toString()); // Gson cannot write an Instant
     if (status.stale()) {
       detail.put("stale", true);
-      detail.put("withheld", true);
     }
     if (status.problem() != null) {
       detail.put("problem", status.problem());

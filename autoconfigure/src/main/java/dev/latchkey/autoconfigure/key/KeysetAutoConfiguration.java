@@ -25,7 +25,7 @@ import org.springframework.context.annotation.Import;
 // secrets first, by name only: keysets know nothing of secrets
 @AutoConfiguration(afterName = "dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
-@Import({SharedConfiguration.class, KeysetsConfiguration.class, DeprecatedTypesSelector.class})
+@Import({SharedConfiguration.class, KeysetsConfiguration.class})
 public final class KeysetAutoConfiguration {
 
   /** Without keysets, the store is open only if secrets use it. */

@@ -1,9 +1,7 @@
 package dev.latchkey.autoconfigure.status;
 
-import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor;
-import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.internal.ReadinessWhenStale;
 import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
@@ -15,12 +13,8 @@ import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -57,35 +51,22 @@ public final class RotationStatusAutoConfiguration {
     Supplier<List<LookupStatus>> lookedUp =
         () -> lookups.stream().flatMap(each -> each.statusAsWritten().stream()).toList();
     RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
+    // The summary has the problems itself. The instance's name is left out, since it may wait for
+    // DNS.
     return new StartupSummary(
-        () -> summarized(rotation, secrets.status(), lookedUp.get(), certificates.status()),
+        () ->
+            RotationDescriptor.describing(
+                rotation,
+                secrets.status(),
+                lookedUp.get(),
+                certificates.status(),
+                List.of(),
+                null,
+                null),
         problems,
         prefix -> holder.getObject().sources().describe(prefix),
         endpoint,
         beans);
-  }
-
-  /** A complete status resolves the host's name, which may wait for DNS. Lookups do not need it. */
-  private static RotationDescriptor summarized(
-      RotationStatus rotation,
-      Map<String, SecretStatus> secrets,
-      List<LookupStatus> lookups,
-      Map<String, CertificateDescriptor> certificates) {
-    if (!secrets.isEmpty() || !rotation.keysets().isEmpty()) {
-      return RotationDescriptor.of(rotation, secrets, lookups, certificates, Optional.empty());
-    }
-    List<Lookup> described = new ArrayList<>();
-    for (LookupStatus each : lookups) {
-      described.add(
-          new Lookup(
-              each.property(),
-              each.reference().toString(),
-              each.version(),
-              each.readAt(),
-              each.generated()));
-    }
-    return new RotationDescriptor(
-        "ok", List.of(), null, null, Map.of(), Map.of(), described, certificates);
   }
 
   @Bean

@@ -1,4 +1,4 @@
-/** Programs that were written against a4345fa. */
+/** Applications that have only the starter. */
 @NullMarked
 package dev.latchkey.programs;
 

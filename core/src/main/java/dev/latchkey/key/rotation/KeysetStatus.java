@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status of a keyset. Holds no key material.
  *
+ * <p>Only Latchkey creates this record and those in it. A later version can add components, so read
+ * them by name, and use neither a constructor nor a record pattern.
+ *
  * @param id the owner and name of the keyset
  * @param access what the application may do with the keyset
  * @param template the template that new keys are created from
@@ -71,145 +74,10 @@ public record KeysetStatus(
     Map<Long, References> references,
     @Nullable Signing signing) {
 
-  /** The status of a keyset whose keys are all local. */
-  public KeysetStatus(
-      KeysetId id,
-      KeysetAccess access,
-      KeysetTemplate template,
-      RotationPolicy policy,
-      boolean createIfAbsent,
-      long generation,
-      KeysetMetadata metadata,
-      NextStep next,
-      Freshness freshness,
-      boolean frozen,
-      @Nullable String problem,
-      Counts counts,
-      Map<Long, KeyUsage> usage,
-      OptionalLong activeKeyTotal,
-      Map<Long, OpenDestruction> openDestructions,
-      List<String> closingCommands,
-      @Nullable Wrapping wrapping,
-      @Nullable Reencryption reencryption,
-      List<String> dataProblems,
-      List<Data> data,
-      Map<Long, References> references) {
-    this(
-        id,
-        access,
-        template,
-        policy,
-        createIfAbsent,
-        generation,
-        metadata,
-        next,
-        freshness,
-        frozen,
-        problem,
-        counts,
-        usage,
-        activeKeyTotal,
-        openDestructions,
-        closingCommands,
-        wrapping,
-        reencryption,
-        dataProblems,
-        data,
-        references,
-        null);
-  }
-
   public KeysetStatus {
     dataProblems = List.copyOf(dataProblems);
     data = List.copyOf(data);
     references = Map.copyOf(references);
-  }
-
-  /** The status of a keyset without known data. */
-  public KeysetStatus(
-      KeysetId id,
-      KeysetAccess access,
-      KeysetTemplate template,
-      RotationPolicy policy,
-      boolean createIfAbsent,
-      long generation,
-      KeysetMetadata metadata,
-      NextStep next,
-      Freshness freshness,
-      boolean frozen,
-      @Nullable String problem,
-      Counts counts,
-      Map<Long, KeyUsage> usage,
-      OptionalLong activeKeyTotal,
-      Map<Long, OpenDestruction> openDestructions,
-      List<String> closingCommands,
-      @Nullable Wrapping wrapping,
-      @Nullable Reencryption reencryption,
-      List<String> dataProblems) {
-    this(
-        id,
-        access,
-        template,
-        policy,
-        createIfAbsent,
-        generation,
-        metadata,
-        next,
-        freshness,
-        frozen,
-        problem,
-        counts,
-        usage,
-        activeKeyTotal,
-        openDestructions,
-        closingCommands,
-        wrapping,
-        reencryption,
-        dataProblems,
-        List.of(),
-        Map.of());
-  }
-
-  /** The status of a keyset whose data needs no operator. */
-  public KeysetStatus(
-      KeysetId id,
-      KeysetAccess access,
-      KeysetTemplate template,
-      RotationPolicy policy,
-      boolean createIfAbsent,
-      long generation,
-      KeysetMetadata metadata,
-      NextStep next,
-      Freshness freshness,
-      boolean frozen,
-      @Nullable String problem,
-      Counts counts,
-      Map<Long, KeyUsage> usage,
-      OptionalLong activeKeyTotal,
-      Map<Long, OpenDestruction> openDestructions,
-      List<String> closingCommands,
-      @Nullable Wrapping wrapping,
-      @Nullable Reencryption reencryption) {
-    this(
-        id,
-        access,
-        template,
-        policy,
-        createIfAbsent,
-        generation,
-        metadata,
-        next,
-        freshness,
-        frozen,
-        problem,
-        counts,
-        usage,
-        activeKeyTotal,
-        openDestructions,
-        closingCommands,
-        wrapping,
-        reencryption,
-        List.of());
   }
 
   /**
@@ -313,13 +181,7 @@ public record KeysetStatus(
    * @param writesPlaintext whether new values are stored without encryption
    */
   public record Data(
-      String name, boolean reencryptable, boolean acceptsPlaintext, boolean writesPlaintext) {
-
-    /** Data whose new values are encrypted. */
-    public Data(String name, boolean reencryptable, boolean acceptsPlaintext) {
-      this(name, reencryptable, acceptsPlaintext, false);
-    }
-  }
+      String name, boolean reencryptable, boolean acceptsPlaintext, boolean writesPlaintext) {}
 
   /**
    * How much stored data was encrypted with a key when it was last counted.
@@ -404,70 +266,6 @@ public record KeysetStatus(
      * @param reason never contains the value
      */
     public record Failure(String data, String id, String reason) {}
-
-    /** A re-encryption about whose rows nothing more is known. */
-    public Reencryption(
-        String by,
-        Instant startedAt,
-        @Nullable String instance,
-        @Nullable String data,
-        boolean complete,
-        long read,
-        long reencrypted,
-        long failed,
-        @Nullable Long remaining,
-        long perSecond,
-        @Nullable String problem,
-        @Nullable String key,
-        boolean outdated) {
-      this(
-          by,
-          startedAt,
-          instance,
-          data,
-          complete,
-          read,
-          reencrypted,
-          failed,
-          remaining,
-          perSecond,
-          problem,
-          key,
-          outdated,
-          KeyAction.REENCRYPT.text(),
-          null,
-          List.of(),
-          List.of());
-    }
-
-    /** A re-encryption whose key is unknown. */
-    public Reencryption(
-        String by,
-        Instant startedAt,
-        @Nullable String instance,
-        @Nullable String data,
-        boolean complete,
-        long read,
-        long reencrypted,
-        long failed,
-        @Nullable Long remaining,
-        long perSecond,
-        @Nullable String problem) {
-      this(
-          by,
-          startedAt,
-          instance,
-          data,
-          complete,
-          read,
-          reencrypted,
-          failed,
-          remaining,
-          perSecond,
-          problem,
-          null,
-          false);
-    }
   }
 
   /**

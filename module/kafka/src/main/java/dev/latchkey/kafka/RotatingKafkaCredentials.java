@@ -3,8 +3,6 @@ package dev.latchkey.kafka;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
 import dev.latchkey.kafka.internal.KafkaLogins;
-import dev.latchkey.secret.LoginFields;
-import dev.latchkey.secret.RotatingSecret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,18 +96,6 @@ public final class RotatingKafkaCredentials implements AuthenticateCallbackHandl
         module.getName() + " required;",
         CREDENTIALS,
         credentials);
-  }
-
-  /**
-   * The same for two fields of a secret.
-   *
-   * @deprecated use {@link #configuration(RotatingCredentials, String)}
-   */
-  @Deprecated(since = "0.1")
-  public static Map<String, Object> configuration(
-      RotatingSecret secret, LoginFields fields, String mechanism) {
-    return configuration(
-        RotatingCredentials.of(secret, fields.usernameField(), fields.passwordField()), mechanism);
   }
 
   @Override

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.follow.internal.Followers;
-import dev.latchkey.secret.LoginFields;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.RotatingSecretDefinition;
@@ -59,21 +58,6 @@ class RotatingKafkaCredentialsTests {
   @AfterEach
   void close() {
     secrets.close();
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedConfigurationUsesTheNamedFields() throws UnsupportedCallbackException {
-    credentials.configure(
-        RotatingKafkaCredentials.configuration(
-            secrets.at(SecretReference.parsePath("vault@" + PATH)),
-            new LoginFields("password", "username"),
-            MECHANISM),
-        MECHANISM,
-        List.of());
-
-    assertThat(user()).isEqualTo("password1");
-    assertThat(password()).isEqualTo("user1");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.latchkey.rabbitmq;
 
 import dev.latchkey.client.RotatingCredentials;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.Connection;
 import org.springframework.amqp.rabbit.connection.ConnectionListener;
@@ -10,19 +9,19 @@ import org.springframework.amqp.rabbit.connection.ConnectionListener;
  * Reports the logins of a separate publisher connection, which a template opens without {@link
  * RotatingConnectionFactory}.
  */
-record PublisherLogins(Supplier<RotatingCredentials> credentials) implements ConnectionListener {
+record PublisherLogins(RotatingCredentials credentials) implements ConnectionListener {
 
   @Override
   public void onCreate(@Nullable Connection connection) {
-    RotatingCredentials rotating = credentials.get();
-    rotating.accept(rotating.current());
+
+    credentials.accept(credentials.current());
   }
 
   @Override
   public void onFailed(Exception failure) {
     if (BrokerErrors.rejectsLogin(failure)) {
-      RotatingCredentials rotating = credentials.get();
-      rotating.reject(rotating.current());
+
+      credentials.reject(credentials.current());
     }
   }
 }

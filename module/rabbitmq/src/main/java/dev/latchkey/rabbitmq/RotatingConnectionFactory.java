@@ -48,7 +48,7 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   /** The old connections close within this part of an overlap. */
   private static final int PARTS = 5;
 
-  private final Supplier<RotatingCredentials> credentials;
+  private final RotatingCredentials credentials;
   private final RotatingSecret secret;
   private final Duration drain;
   private final Supplier<Stream<MessageListenerContainer>> listeners;
@@ -73,37 +73,10 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
       Duration drain,
       Supplier<Stream<MessageListenerContainer>> listeners,
       ScheduledExecutorService executor) {
-    this(first, second, credentials.secret(), () -> credentials, drain, listeners, executor);
-  }
-
-  /**
-   * The same for factories that log in with any fields of a secret.
-   *
-   * @deprecated use the constructor that takes {@link RotatingCredentials}
-   */
-  @Deprecated(since = "0.1")
-  public RotatingConnectionFactory(
-      CachingConnectionFactory first,
-      CachingConnectionFactory second,
-      RotatingSecret secret,
-      Duration drain,
-      Supplier<Stream<MessageListenerContainer>> listeners,
-      ScheduledExecutorService executor) {
-    this(first, second, secret, () -> anyFieldOf(secret), drain, listeners, executor);
-  }
-
-  private RotatingConnectionFactory(
-      CachingConnectionFactory first,
-      CachingConnectionFactory second,
-      RotatingSecret secret,
-      Supplier<RotatingCredentials> credentials,
-      Duration drain,
-      Supplier<Stream<MessageListenerContainer>> listeners,
-      ScheduledExecutorService executor) {
     this.current = first;
     this.resting = second;
     this.credentials = credentials;
-    this.secret = secret;
+    this.secret = credentials.secret();
     this.drain = drain;
     this.listeners = listeners;
     this.executor = executor;
@@ -115,12 +88,6 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
     secret.onRotation(version -> execute(this::rotated));
   }
 
-  /** The factories read the fields. To retry a login, only the version of the secret matters. */
-  private static RotatingCredentials anyFieldOf(RotatingSecret secret) {
-    return RotatingCredentials.of(
-        secret, "", secret.current().texts().keySet().stream().findFirst().orElse(""));
-  }
-
   @Override
   protected Object determineCurrentLookupKey() {
     return current;
@@ -129,7 +96,7 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   @Override
   public Connection createConnection() {
     try {
-      return credentials.get().login(used -> super.createConnection(), BrokerErrors::rejectsLogin);
+      return credentials.login(used -> super.createConnection(), BrokerErrors::rejectsLogin);
     } catch (AmqpAuthenticationException ex) {
       throw new AmqpConnectException(
           "RabbitMQ rejects the credentials of secret '%s'".formatted(secret.name()), ex);

@@ -1,15 +1,12 @@
 package dev.latchkey.rabbitmq;
 
 import com.rabbitmq.client.ConnectionFactory;
-import com.rabbitmq.client.DefaultSaslConfig;
 import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.SaslConfig;
 import com.rabbitmq.client.SaslMechanism;
 import com.rabbitmq.client.impl.CredentialsProvider;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
-import dev.latchkey.secret.LoginFields;
-import dev.latchkey.secret.RotatingSecret;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +24,6 @@ public final class RotatingRabbitCredentials implements SaslConfig, CredentialsP
   RotatingRabbitCredentials(RotatingCredentials credentials, SaslConfig mechanisms) {
     this.credentials = credentials;
     this.mechanisms = mechanisms;
-  }
-
-  /**
-   * Credentials for {@link ConnectionFactory#setCredentialsProvider}.
-   *
-   * @param username the username if the secret has none
-   * @deprecated use {@link #applyTo}, which reads username and password from one version
-   */
-  @Deprecated(since = "0.1")
-  public RotatingRabbitCredentials(RotatingSecret secret, LoginFields fields, String username) {
-    this(
-        RotatingCredentials.of(secret, fields.usernameField(), fields.passwordField())
-            .withDefaultUsername(username),
-        DefaultSaslConfig.PLAIN);
   }
 
   /** Lets a factory, and its clones, log in with these credentials. Keeps its SASL mechanism. */

@@ -2,13 +2,9 @@ package dev.latchkey.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
-import com.rabbitmq.client.impl.CredentialsProvider;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.follow.internal.Followers;
-import dev.latchkey.secret.LoginFields;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.RotatingSecretDefinition;
@@ -16,15 +12,12 @@ import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.amqp.AmqpAuthenticationException;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
-import org.springframework.amqp.rabbit.connection.Connection;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.StaticApplicationContext;
@@ -76,32 +69,6 @@ class RotatingConnectionFactoryTests {
     store.with(PATH, "username", "second");
     assertThat(secret.refresh(Duration.ofSeconds(10))).isTrue();
     await().until(() -> executor.getCompletedTaskCount() == 3); // the rotation, and two listeners
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedConstructorsRetryALoginWithOtherFields() {
-    CredentialsProvider provider =
-        new RotatingRabbitCredentials(secret, new LoginFields("user", "username"), "guest");
-    List<String> logins = new ArrayList<>();
-    CachingConnectionFactory broker = mock();
-    Connection connection = mock();
-    when(broker.createConnection())
-        .thenAnswer(
-            call -> {
-              logins.add(provider.getUsername() + ":" + provider.getPassword());
-              if (provider.getPassword().equals("first")) {
-                throw new AmqpAuthenticationException(new IllegalStateException("rejected"));
-              }
-              return connection;
-            });
-    try (RotatingConnectionFactory factory =
-        new RotatingConnectionFactory(broker, mock(), secret, NEVER, Stream::empty, mock())) {
-      store.with(PATH, "username", "second");
-
-      assertThat(factory.createConnection()).isSameAs(connection);
-      assertThat(logins).containsExactly("guest:first", "guest:second");
-    }
   }
 
   @Test

@@ -35,16 +35,6 @@ public record Progress<I>(
     return read - reencrypted - overtaken - failed;
   }
 
-  /**
-   * The former name of {@link #reencrypted}.
-   *
-   * @deprecated use {@link #reencrypted}
-   */
-  @Deprecated(since = "0.1")
-  public long renewed() {
-    return reencrypted;
-  }
-
   /** With the progress through the next tenant. An ID alone is then not a position. */
   Progress<I> plus(Progress<I> more) {
     Map<Long, Long> all = new HashMap<>(found);

@@ -9,7 +9,6 @@ import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.TableCounter;
-import dev.latchkey.rotation.KeyCensus;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -45,8 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param <I> type of the ID that identifies a ciphertext
  * @since 0.1
  */
-@SuppressWarnings("deprecation") // released code may assign it to the deprecated supertype
-public final class Reencryption<I> implements KeyReferences, KeyCensus {
+public final class Reencryption<I> implements KeyReferences {
 
   private static final int DEFAULT_BATCH = 500;
   private static final Consumer<Object> NO_LISTENER = progress -> {};
@@ -393,28 +391,6 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   static byte[] prefixOf(long keyId) {
     return ByteBuffer.allocate(5).put((byte) 1).putInt((int) keyId).array();
-  }
-
-  /**
-   * Counts what is encrypted with a key.
-   *
-   * @deprecated use {@link #count(KeysetId, long)}
-   */
-  @Deprecated(since = "0.1")
-  @Override
-  public long count(dev.latchkey.keyset.KeysetId keyset, long keyId) {
-    return count(new KeysetId(keyset.owner(), keyset.name()), keyId);
-  }
-
-  /**
-   * Reads all ciphertexts and counts them by key.
-   *
-   * @deprecated use {@link #countByKey}
-   */
-  @Deprecated(since = "0.1")
-  public Census census() {
-    KeyCounts counted = countByKey();
-    return new Census(counted.counts(), counted.unknown());
   }
 
   @Override

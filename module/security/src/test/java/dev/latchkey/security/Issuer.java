@@ -92,7 +92,9 @@ final class Issuer {
               event -> {});
       return new ShownProblems(
               () ->
-                  RotationDescriptor.of(status, Map.of(), List.of(), Optional.empty()).attention(),
+                  RotationDescriptor.describing(
+                          status, Map.of(), List.of(), Map.of(), problems.current(), null, null)
+                      .attention(),
               new RotationHealthIndicator(
                   status, none, RotatingCertificates.NONE, Optional::empty, problems),
               ShownProblems.registryOf(new AttentionMetrics(problems)))

@@ -43,6 +43,7 @@ public final class TenantRecording {
                       null,
                       "rows of draft.label (bean drafts)",
                       null,
+                      null,
                       SecurityContext.NONE)
                   .getStatus())
           .isEqualTo(200);

@@ -131,7 +131,10 @@ public final class KeysetReader implements Rotator {
         List.of(),
         wrappedBy == null ? null : new Wrapping(wrappedBy, null),
         null,
-        dataProblems().stream().map(Problem::asText).toList());
+        dataProblems().stream().map(Problem::asText).toList(),
+        List.of(),
+        Map.of(),
+        /* signing= */ null);
   }
 
   @Override

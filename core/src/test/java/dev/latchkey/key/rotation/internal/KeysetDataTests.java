@@ -309,8 +309,8 @@ class KeysetDataTests {
     assertThat(files.counts).isZero();
     assertThat(data.status())
         .containsExactly(
-            new KeysetStatus.Data("ibans", true, false),
-            new KeysetStatus.Data("files", false, false));
+            new KeysetStatus.Data("ibans", true, false, false),
+            new KeysetStatus.Data("files", false, false, false));
     assertThat(data.neededKeys()).isEmpty();
   }
 

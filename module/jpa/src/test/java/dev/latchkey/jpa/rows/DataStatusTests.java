@@ -50,7 +50,7 @@ class DataStatusTests {
         application ->
             assertThat(status(application).data())
                 .containsExactlyInAnyOrder(
-                    new Data(IBAN, true, true), new Data(NOTE, true, false)));
+                    new Data(IBAN, true, true, false), new Data(NOTE, true, false, false)));
   }
 
   @Test

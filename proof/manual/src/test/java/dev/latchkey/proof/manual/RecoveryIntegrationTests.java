@@ -36,14 +36,6 @@ class RecoveryIntegrationTests {
   private static final String RECOVER = "Recover from the file";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** The drill of Milestone 10, which teams have in their scripts. */
-  private static final String MANUAL_DRILL =
-      """
-      latchkey backup recover shop.backup --private-key offline.json --store file --apply
-      java -jar shop.jar --spring.profiles.active=prod --latchkey.action=status \
-        --latchkey.store.type=file --latchkey.kms.type=file --latchkey.vault.uri= --latchkey.sealed-file=
-      """;
-
   @AutoClose private static BackedUpShop shop;
 
   @BeforeAll
@@ -141,26 +133,7 @@ class RecoveryIntegrationTests {
       assertThat(isolated.directory.toFile().list())
           .containsExactlyInAnyOrder("shop.jar", "shop.backup", "offline.json");
       assertThat(home.resolve(".config")).doesNotExist();
-
-      assertThat(isolated.type("set -e\n" + MANUAL_DRILL, 0))
-          .doesNotContain(shop.vault.uri().toString());
-
-      followTheDrillWithAnotherOwnersKeyset(isolated);
     }
-  }
-
-  private static void followTheDrillWithAnotherOwnersKeyset(Machine isolated) throws Exception {
-    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_TEMPLATE", "ED25519");
-    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_OWNER", "billing");
-    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_ACCESS", "public");
-    String status = MANUAL_DRILL.substring(MANUAL_DRILL.indexOf("java")).strip();
-    assertThat(isolated.type(status, 1)).contains("Keyset invoices of billing does not exist");
-
-    String withSubstitute =
-        status
-            + " --latchkey.keysets.invoices.access=own --latchkey.keysets.invoices.owner=shop-prod --latchkey.backup.public-key=";
-    isolated.type(withSubstitute.replace("--latchkey.action=status", ""), 0);
-    isolated.type(withSubstitute, 0);
   }
 
   @Test

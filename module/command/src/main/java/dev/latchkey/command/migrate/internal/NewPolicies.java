@@ -105,23 +105,10 @@ public final class NewPolicies {
       toAttach.add(
           "%s: attach this policy to the login that is used with %s, since %s lacks some of its paths"
               .formatted(name, selection, usual));
-    } else if (application == null) {
-      adviseIfRenamed(selection, name);
     }
     Advice advice =
         selection.equals(project.selection()) ? project.advice() : project.advice().with(selection);
     commands.add(advice.forVaultAmong(policy).writePolicy(name, namespace));
-  }
-
-  /** A role may have the policy that an earlier release named after a library. */
-  private void adviseIfRenamed(Selection selection, String name) {
-    ConfigurableEnvironment files = Environments.onlyFiles(project.environment(selection));
-    String shared = PolicyName.running(files, project.directory()).forNew(selection);
-    if (!name.equals(shared) && recorded(selection, files).isEmpty()) {
-      toAttach.add(
-          "%s: attach this policy to the application's role, instead of %s if the role has that policy. A library sets that name, so other applications may share it"
-              .formatted(name, shared));
-    }
   }
 
   private PolicyName names(ConfigurableEnvironment environment) {

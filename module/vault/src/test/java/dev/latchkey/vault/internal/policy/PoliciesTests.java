@@ -28,7 +28,8 @@ class PoliciesTests {
                         KeysetAccess.OWN,
                         false,
                         true,
-                        List.of("reencryption")),
+                        List.of("reencryption"),
+                        null),
                     new StorePolicies.Keyset(
                         new KeysetId("shop", "receipts"), KeysetAccess.OWN, true, true)),
                 List.of(PolicyLine.allowing("secret/data/orders-db", "read")),
