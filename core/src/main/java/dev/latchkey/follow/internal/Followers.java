@@ -1,6 +1,7 @@
 package dev.latchkey.follow.internal;
 
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.WakingTimer;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -42,7 +43,7 @@ public final class Followers implements AutoCloseable {
   public Following follow(Followed subject) {
     resize(1);
     inUse.complete(true);
-    return new Following(subject, timer, workers, clock, () -> resize(-1));
+    return new Following(subject, new WakingTimer(timer, clock), workers, clock, () -> resize(-1));
   }
 
   /** Runs a task when the first subject is added, or now if there has been one. */

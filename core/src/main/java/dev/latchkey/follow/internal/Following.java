@@ -1,5 +1,6 @@
 package dev.latchkey.follow.internal;
 
+import dev.latchkey.internal.WakingTimer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -38,7 +38,7 @@ public final class Following {
   private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
   private final Followed subject;
-  private final ScheduledExecutorService timer;
+  private final WakingTimer timer;
   private final Executor workers;
   private final Clock clock;
   private final Runnable onStop;
@@ -50,12 +50,7 @@ public final class Following {
   private @Nullable CompletableFuture<@Nullable Void> asked;
   private @Nullable Instant quietUntil;
 
-  Following(
-      Followed subject,
-      ScheduledExecutorService timer,
-      Executor workers,
-      Clock clock,
-      Runnable onStop) {
+  Following(Followed subject, WakingTimer timer, Executor workers, Clock clock, Runnable onStop) {
     this.subject = subject;
     this.timer = timer;
     this.workers = workers;
@@ -198,7 +193,7 @@ public final class Following {
 
   private @Nullable Future<?> after(Duration delay, Runnable task) {
     try {
-      return timer.schedule(() -> submit(task), delay.toMillis(), TimeUnit.MILLISECONDS);
+      return timer.schedule(() -> submit(task), delay);
     } catch (RejectedExecutionException ex) {
       return null; // the engine is closed
     }

@@ -2,11 +2,14 @@ package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.AccessRefusedException;
+import dev.latchkey.internal.WakingTimer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -390,7 +393,14 @@ public final class VaultConnection implements AutoCloseable {
   }
 
   private static ThreadPoolTaskScheduler scheduler() {
-    ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+    ThreadPoolTaskScheduler scheduler =
+        new ThreadPoolTaskScheduler() {
+          @Override
+          public ScheduledFuture<?> schedule(Runnable task, Instant at) {
+            return new WakingTimer(getScheduledExecutor(), getClock())
+                .schedule(task, Duration.between(getClock().instant(), at));
+          }
+        };
     scheduler.setThreadNamePrefix("latchkey-login-");
     scheduler.setPoolSize(2); // a lease renewal that waits must not delay the login's renewal
     scheduler.setDaemon(true);
