@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
@@ -35,7 +36,12 @@ final class PinnedProblems {
               if (properties.isEmpty()
                   || !properties.stream().allMatch(ONLY_AT_STARTUP.asMatchPredicate())) {
                 Problem problem = expiring(path, properties, reason);
-                problems.add(source.outage(path).map(it -> during(it, problem)).orElse(problem));
+                problems.add(
+                    source
+                        .outage(path)
+                        .map(it -> during(it, problem))
+                        .or(() -> source.refusal(path).map(it -> retried(it, problem)))
+                        .orElse(problem));
               }
             });
     return problems;
@@ -56,6 +62,15 @@ final class PinnedProblems {
         Text.of(
             "Make sure that its store is available, since a new instance cannot start without it. If the lease has expired by then, restart the application. A rotating secret needs no restart.");
     return new Problem(null, expiring.kind(), expiring.finding(), Remedy.act(remedy), outage);
+  }
+
+  /** A restart would need the store to issue credentials, which may fail for the same reason. */
+  private static Problem retried(LatchkeyException refusal, Problem expiring) {
+    return expiring.with(
+        Remedy.act(
+            Text.of(
+                "Latchkey retries the renewal until the lease expires, and a restart is needed only then. If the server of these credentials is down, start it. Otherwise: %s",
+                refusal.action())));
   }
 
   private static Problem expiring(SecretReference path, List<String> properties, String reason) {

@@ -11,16 +11,23 @@ import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Expiry;
 import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.secret.Lease;
+import dev.latchkey.secret.LeaseExpiredException;
 import dev.latchkey.secret.SecretSource;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The lease of a value that stays the same: renewed while the store allows it, never replaced. */
+/**
+ * The lease of a value that stays the same: renewed while the store allows it, never replaced. A
+ * failed renewal is retried until the lease ends, unless the store says that the lease is gone.
+ * Vault also refuses a renewal while it cannot reach the database of the leased user.
+ */
 final class PinnedLease implements Followed {
 
   private final String path;
@@ -29,7 +36,7 @@ final class PinnedLease implements Followed {
   private final Pacing pacing = new Pacing(new SecureRandom());
   private final Following following;
   private volatile @Nullable String end;
-  private volatile @Nullable StoreUnavailableException outage;
+  private volatile @Nullable LatchkeyException failure;
 
   /** Starts to follow a lease that was requested at {@code takenAt}. */
   static PinnedLease follow(
@@ -65,19 +72,29 @@ final class PinnedLease implements Followed {
     try {
       leases.renew(term, Duration.ZERO, now);
       pacing.succeeded();
-      outage = null;
-    } catch (StoreUnavailableException ex) {
-      outage = ex;
-      if (!term.isOver(now)) {
-        return new Step(pacing.backoff(term.longestBackoff()), false);
-      }
-      return expires("expired while the store was unavailable");
-    } catch (LatchkeyException ex) {
-      outage = null;
+      failure = null;
+    } catch (LeaseExpiredException ex) {
+      failure = null;
       return expires("cannot be renewed: " + ex.getMessage());
+    } catch (LatchkeyException ex) {
+      return retry(term, ex);
     }
     LeaseTerm renewed = leases.term().orElseThrow();
     return renewed.capped() ? expires("expires at " + TimeText.of(renewed.endsAt())) : next();
+  }
+
+  /** Attempts come closer together near the end, so that no backoff outlasts the lease. */
+  private Step retry(LeaseTerm term, LatchkeyException cause) {
+    failure = cause;
+    Instant now = clock.instant();
+    if (term.isOver(now)) {
+      return expires(
+          cause instanceof StoreUnavailableException
+              ? "expired while the store was unavailable"
+              : "expired, because it could not be renewed: " + cause.getMessage());
+    }
+    Duration half = Duration.between(now, term.endsAt()).dividedBy(2);
+    return new Step(pacing.backoff(Collections.min(List.of(term.longestBackoff(), half))), false);
   }
 
   private Step next() {
@@ -115,6 +132,18 @@ final class PinnedLease implements Followed {
                                 .formatted(TimeText.of(it.at()))))
         .or(
             () ->
+                refusal()
+                    .flatMap(
+                        cause ->
+                            leases
+                                .term()
+                                .map(
+                                    term ->
+                                        "expires at %s unless a renewal succeeds by then: %s"
+                                            .formatted(
+                                                TimeText.of(term.endsAt()), cause.getMessage()))))
+        .or(
+            () ->
                 leases
                     .term()
                     .filter(term -> term.capped() && term.isDue(clock.instant()))
@@ -122,15 +151,20 @@ final class PinnedLease implements Followed {
         .map("its lease "::concat);
   }
 
+  /** Returns why an available store refused the last renewal, while another one may succeed. */
+  Optional<LatchkeyException> refusal() {
+    return Optional.ofNullable(failure)
+        .filter(it -> end == null && !(it instanceof StoreUnavailableException));
+  }
+
   /** Returns the outage that made the last renewal fail, with the end of the lease. */
   Optional<Outage> outage() {
     LeaseTerm term = leases.term().orElse(null);
-    StoreUnavailableException failure = outage;
-    if (term == null || failure == null) {
+    if (term == null || !(failure instanceof StoreUnavailableException outage)) {
       return Optional.empty();
     }
     Expiry expiry = new Expiry("The lease of " + path, term.endsAt(), term.isOver(clock.instant()));
-    return Outage.of(failure).map(it -> new Outage(it.text(), expiry));
+    return Outage.of(outage).map(it -> new Outage(it.text(), expiry));
   }
 
   CompletableFuture<@Nullable Void> close() {

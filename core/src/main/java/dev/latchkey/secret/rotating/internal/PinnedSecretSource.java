@@ -134,6 +134,11 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
     return Optional.ofNullable(newest.get(path.path())).flatMap(PinnedLease::outage);
   }
 
+  /** Returns why the store refused the last renewal of a path's lease, which will be retried. */
+  public Optional<LatchkeyException> refusal(SecretReference path) {
+    return Optional.ofNullable(newest.get(path.path())).flatMap(PinnedLease::refusal);
+  }
+
   /** It matters only while something depends on the source. */
   @Override
   public Optional<String> problem() {

@@ -1,5 +1,6 @@
 package dev.latchkey.secret.rotating.internal;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +17,7 @@ import dev.latchkey.test.MutableClock;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -173,10 +175,60 @@ class PinnedSecretSourceTests {
   }
 
   @Test
-  void stopsWhenRenewalIsDenied() {
+  void renewsAgainWhenTheStoreRefusedARenewalForAWhile() {
+    PinnedLease lease = lease();
+    clock.advance(Duration.ofSeconds(15));
+    source.renewFailure = new LatchkeyException("status 400, connection refused", "Check it");
+    while (clock.instant().isBefore(START.plusSeconds(24))) {
+      clock.advance(requireNonNull(lease.step().next()));
+    }
+    assertThat(lease.ending().orElseThrow())
+        .endsWith("00:01 UTC unless a renewal succeeds by then: status 400, connection refused");
+    assertThat(lease.refusal()).isPresent();
+
+    source.renewFailure = null;
+
+    assertThat(lease.step().next()).isEqualTo(Duration.ofSeconds(15));
+    assertThat(source.leases).containsValue(clock.instant().plusSeconds(60));
+    assertThat(lease.ending()).isEmpty();
+    assertThat(lease.refusal()).isEmpty();
+  }
+
+  @Test
+  void retriesARefusedRenewalWithBackoffUntilTheLeaseEnds() {
     PinnedLease lease = lease();
     source.renewFailure = new LatchkeyException("permission denied", "Allow it");
 
+    for (Duration next = Duration.ofSeconds(15); next != null; next = lease.step().next()) {
+      clock.advance(next);
+    }
+
+    assertThat(clock.instant()).isBetween(START.plusSeconds(60), START.plusSeconds(61));
+    assertThat(source.requests).hasSizeBetween(8, 30);
+    assertThat(lease.ending())
+        .contains("its lease expired, because it could not be renewed: permission denied");
+    assertThat(lease.refusal()).isEmpty();
+  }
+
+  @Test
+  void stopsWhenTheStoreSaysThatTheLeaseIsGone() {
+    PinnedLease lease = lease();
+    source.leases.clear();
+
     assertThat(lease.step().next()).isNull();
+    assertThat(lease.ending()).contains("its lease cannot be renewed: the lease no longer exists");
+  }
+
+  /** Waits for the real timer, which looks at the clock twice a minute. */
+  @Test
+  @Tag("thorough")
+  void noticesWithinAMinuteThatTheMachineHasSleptPastTheEndOfALease() {
+    source.leasing(Duration.ofHours(8), Duration.ofHours(24));
+    pinned.read("database/creds/orders", null);
+
+    clock.advance(Duration.ofHours(9));
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> !pinned.endings().isEmpty());
+    assertThat(source.requests).containsExactly("read", "renew 28800");
   }
 }
