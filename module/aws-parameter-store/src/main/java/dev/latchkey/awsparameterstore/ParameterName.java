@@ -5,6 +5,7 @@ import dev.latchkey.aws.internal.IamDocument;
 import dev.latchkey.internal.PercentEncoding;
 import dev.latchkey.internal.Printable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The name of a parameter or of a hierarchy, as requests have it.
@@ -38,6 +39,11 @@ record ParameterName(String text, boolean isHierarchy) {
   /** Names the AWS operation that reads this parameter. */
   String operation() {
     return isHierarchy ? "GetParametersByPath" : "GetParameter";
+  }
+
+  /** Returns what a read may request: after an empty hierarchy, the parameter of that name. */
+  Stream<ParameterName> requests() {
+    return Stream.of(this, new ParameterName(text, false)).distinct();
   }
 
   /** Whether the parameter is neither shared by another account nor published by AWS. */

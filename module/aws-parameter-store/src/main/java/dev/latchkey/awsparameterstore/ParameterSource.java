@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.ssm.model.GetParameterRequest;
 import software.amazon.awssdk.services.ssm.model.GetParametersByPathRequest;
 import software.amazon.awssdk.services.ssm.model.GetParametersByPathResponse;
 import software.amazon.awssdk.services.ssm.model.Parameter;
-import software.amazon.awssdk.services.ssm.model.SsmException;
+import software.amazon.awssdk.services.ssm.model.ParameterNotFoundException;
 
 /**
  * Reads the parameters of AWS Systems Manager, as in {@code ssm@shop/api-key#}.
@@ -79,14 +79,8 @@ final class ParameterSource implements SecretSource, StorePolicies {
             () -> {
               try {
                 return Optional.of(get(name, version));
-              } catch (SsmException ex) {
-                // an older policy allows only the hierarchy
-                String code = String.valueOf(ex.awsErrorDetails().errorCode());
-                if (code.equals("ParameterNotFound")
-                    || (code.equals("AccessDeniedException") && !concernsKey(ex.getMessage()))) {
-                  return Optional.empty();
-                }
-                throw ex;
+              } catch (ParameterNotFoundException ex) {
+                return Optional.empty();
               }
             });
     if (found.filter(SecretValue::isText).isPresent()) {
@@ -184,7 +178,9 @@ final class ParameterSource implements SecretSource, StorePolicies {
       return new LatchkeyException(
           "%s denies ssm:%s for %s".formatted(description(), name.operation(), name),
           "Allow it in a policy of the application's role:\n"
-              + IamDocument.json(statements(List.of(name)).get(0)));
+              + statements(name.requests().toList()).stream()
+                  .map(IamDocument::json)
+                  .collect(Collectors.joining(",\n")));
     }
     return new LatchkeyException(
         "%s refuses %s for %s: %s".formatted(description(), name.operation(), name, code), message);
@@ -220,8 +216,7 @@ final class ParameterSource implements SecretSource, StorePolicies {
     ParameterName name = ParameterName.of(path);
     return Optional.of(
         name.isHierarchy()
-            ? "An import takes the parameters below a name, or the fields of a JSON parameter, which"
-                + " needs ssm:GetParameter. "
+            ? "An import takes the parameters below a name, or the fields of a JSON parameter. "
                 + howToCreate(name + "/" + field)
             : "To add '%s' to the JSON object, run `%s --overwrite --value ...`."
                 .formatted(field, command("put-parameter", name.text())));
@@ -241,7 +236,7 @@ final class ParameterSource implements SecretSource, StorePolicies {
     List<ParameterName> names =
         access.secrets(prefix()).stream()
             .map(each -> ParameterName.of(each.path()))
-            .flatMap(each -> Stream.of(each, new ParameterName(each.text(), false)))
+            .flatMap(ParameterName::requests)
             .toList();
     return names.isEmpty() ? Map.of() : Map.of("application", IamDocument.of(statements(names)));
   }

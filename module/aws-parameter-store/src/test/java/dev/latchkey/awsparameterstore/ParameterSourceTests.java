@@ -102,14 +102,42 @@ class ParameterSourceTests {
   }
 
   @Test
-  void findsAnEmptyHierarchyAbsentWhenThePolicyAllowsNoParameterOfItsName() {
+  void findsAnImportAbsentWhenNeitherAHierarchyNorAParameterHasItsName() {
+    answerAnEmptyHierarchyAnd("ParameterNotFound");
+
+    assertThat(source.read("shop/", null)).isEmpty();
+  }
+
+  @Test
+  void failsAnImportWhenTheParameterOfItsNameIsDenied() {
+    answerAnEmptyHierarchyAnd("AccessDeniedException");
+
+    assertThatThrownBy(() -> source.read("shop/", null))
+        .hasMessageEndingWith("denies ssm:GetParameter for /shop")
+        .isExactlyInstanceOf(LatchkeyException.class)
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).contains("\"ssm:GetParameter\"", "parameter/shop\""));
+  }
+
+  @Test
+  void namesBothRequestsOfAnImportWhenTheHierarchyIsDenied() {
+    answers = request -> Map.of("__type", "AccessDeniedException", "message", "not authorized");
+
+    assertThatThrownBy(() -> source.read("shop/", null))
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex ->
+                assertThat(ex.action())
+                    .contains("\"ssm:GetParametersByPath\"", "\"ssm:GetParameter\""));
+  }
+
+  private void answerAnEmptyHierarchyAnd(String error) {
     answers =
         request ->
             request.has("Path")
                 ? Map.of("Parameters", List.of())
-                : Map.of("__type", "AccessDeniedException", "message", "not authorized");
-
-    assertThat(source.read("shop/", null)).isEmpty();
+                : Map.of("__type", error, "message", "no");
   }
 
   @Test
