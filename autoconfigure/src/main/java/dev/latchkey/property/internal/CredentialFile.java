@@ -45,6 +45,20 @@ public final class CredentialFile {
     return TextFiles.read(file, "The %s file %s".formatted(kind, file));
   }
 
+  /**
+   * Returns whether a message may show the path that a property names. What is neither a file, nor
+   * absolute, nor below a directory that exists may be the credential itself, pasted by mistake.
+   */
+  public static boolean mayShow(Path written) {
+    return written.getRoot() != null || Files.exists(written.getName(0));
+  }
+
+  /** Returns the advice for a property whose value {@linkplain #mayShow may not be shown}. */
+  public static String adviceOnHiddenPath(String property, String kind) {
+    return "Set %s to the path of a file that contains the %s, not to the %2$s itself. A relative path starts at %s."
+        .formatted(property, kind, Path.of("").toAbsolutePath());
+  }
+
   /** Call after the file was read. Warns once. */
   public void warnIfOpenToOthers() {
     if (!checked.getAndSet(true) && isOpenToOthers()) {

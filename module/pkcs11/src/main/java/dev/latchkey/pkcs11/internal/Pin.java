@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 public final class Pin {
 
   private static final String LOCKED = "CKR_PIN_LOCKED";
+  private static final String FILE_PROPERTY = "latchkey.kms.pkcs11.pin-file";
 
   private final String origin;
   private final Supplier<String> content;
@@ -70,12 +71,17 @@ public final class Pin {
   }
 
   private static String content(CredentialFile checked, Path file) {
+    if (!CredentialFile.mayShow(file)) {
+      throw new LatchkeyException(
+          "The PIN file in %s does not exist".formatted(FILE_PROPERTY),
+          CredentialFile.adviceOnHiddenPath(FILE_PROPERTY, "PIN"));
+    }
     try {
       return checked.read().strip();
     } catch (IOException ex) {
       throw new LatchkeyException(
           "Cannot read the HSM's PIN file %s (%s)".formatted(file, ex.getClass().getSimpleName()),
-          "Set latchkey.kms.pkcs11.pin-file to a file that the application can read.");
+          "Set %s to a file that the application can read.".formatted(FILE_PROPERTY));
     }
   }
 }

@@ -15,16 +15,18 @@ final class Credential implements Supplier<String> {
 
   private final Supplier<String> source;
   private final String kind;
+  private final String property;
   private final String origin;
 
-  private Credential(Supplier<String> source, String kind, String origin) {
+  private Credential(Supplier<String> source, String kind, String property, String origin) {
+    this.property = property;
     this.source = source;
     this.kind = kind;
     this.origin = origin;
   }
 
   static Credential of(String text, String kind, String property) {
-    return new Credential(() -> text, kind, property);
+    return new Credential(() -> text, kind, property, property);
   }
 
   /** The content of a file, without surrounding whitespace. */
@@ -33,11 +35,17 @@ final class Credential implements Supplier<String> {
     CredentialFile checked = new CredentialFile(absolute, kind);
     return new Credential(
         () -> {
+          if (!CredentialFile.mayShow(file)) {
+            throw new MissingCredentialException(
+                "The %s file in %s does not exist".formatted(kind, property),
+                CredentialFile.adviceOnHiddenPath(property, kind));
+          }
           String text = read(checked, absolute, kind, property);
           checked.warnIfOpenToOthers();
           return text;
         },
         kind,
+        property,
         "The %s file %s".formatted(kind, absolute));
   }
 
@@ -80,6 +88,6 @@ final class Credential implements Supplier<String> {
 
   @Override
   public String toString() {
-    return origin;
+    return property;
   }
 }

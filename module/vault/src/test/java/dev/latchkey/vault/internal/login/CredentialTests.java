@@ -76,6 +76,31 @@ final class CredentialTests {
     fails(file, "The token file %s is not UTF-8 text".formatted(file));
   }
 
+  @ParameterizedTest
+  @CsvSource({"hvs.canary, 1", "6f1c-canary-77d0, 1", "canary/Zm9v+Y==, 1", "eyJcanary., 60"})
+  void doesNotQuoteACredentialInPlaceOfItsFile(String text, int times) {
+    Credential credential =
+        Credential.inFile(Path.of(text.repeat(times)), "token", "latchkey.vault.token-file");
+
+    assertThatThrownBy(credential::get)
+        .hasMessage("The token file in latchkey.vault.token-file does not exist")
+        .hasNoCause()
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex ->
+                assertThat(ex.action())
+                    .contains("not to the token itself")
+                    .doesNotContain("canary"));
+    assertThat(credential).hasToString("latchkey.vault.token-file");
+  }
+
+  @Test
+  void namesAMissingFileBelowADirectoryThatExists() {
+    Path file = Path.of("src", "token");
+
+    fails(file, "The token file %s does not exist".formatted(file.toAbsolutePath()));
+  }
+
   private static void fails(Path file, String message) {
     Credential credential = Credential.inFile(file, "token", "latchkey.vault.token-file");
     assertThatThrownBy(credential::get).isInstanceOf(LatchkeyException.class).hasMessage(message);
