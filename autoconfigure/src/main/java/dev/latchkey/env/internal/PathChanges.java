@@ -76,6 +76,7 @@ final class PathChanges {
     PropertyChange change = values.changeTo(next);
     beans.rehearse(change, task -> values.tryWith(next, task));
     values.use(next);
+    beans.noteEarlierReaders(change, values::current);
     List<String> affected = beans.affectedBy(change);
     List<RefreshFailure> failures = beans.refresh(affected, change);
     if (!failures.isEmpty()) {

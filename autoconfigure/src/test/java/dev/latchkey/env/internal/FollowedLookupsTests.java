@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
@@ -285,6 +286,50 @@ final class FollowedLookupsTests {
     assertThat(problems()).singleElement().asString().contains("the old value: late;");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "apiKey, plain",
+    "api-key, plain",
+    "name, Settings",
+    "db.password, Settings",
+    "tokens.partner, Settings",
+    "hosts[0], Settings",
+    "pool.size, Mutable",
+    "moved, moved"
+  })
+  void namesABeanThatReadAPropertyBeforeItsFieldArrived(String field, String bean) {
+    source.unavailable = true;
+    run(Defaults.class, "spring.config.import=optional:latchkey:own@late?prefix=app.");
+
+    source.put("late", Map.of(field, "7", "marker", "there"));
+    source.unavailable = false;
+
+    awaitValue("app.marker", "there");
+    awaitPolls();
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .containsPattern("these beans still hold the old value: [^ ,]*" + bean + "\\.")
+        .contains("(app." + field + ")");
+    assertThat(context().getBean(Mutable.class).getPool().getSize()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unknown, x", "db.unknown, x", "name, overridden", "late, x", "moved, same"})
+  void reportsNothingWhenAFieldArrivesThatChangesNoBean(String field, String text) {
+    run(
+        Defaults.class,
+        "spring.config.import=optional:latchkey:own@late?prefix=app.",
+        "app.name=set");
+
+    source.put("late", Map.of(field, text, "marker", "there"));
+
+    awaitValue("app.marker", "there");
+    context().getBean("lazy");
+    awaitPolls();
+    assertThat(problems()).isEmpty();
+  }
+
   private static void readOnce(Environment environment) {
     assertThat(environment.getProperty("app.password")).isNotNull();
   }
@@ -363,6 +408,7 @@ final class FollowedLookupsTests {
         .application()
         .addBootstrapRegistryInitializer(
             registry -> registry.register(SecretSource.class, InstanceSupplier.of(source)));
+    application.application().setDefaultProperties(Map.of("app.moved", "same"));
     running = application.run();
     return running;
   }
@@ -467,6 +513,53 @@ final class FollowedLookupsTests {
     @Lazy
     String late(@Value("${app.password}") String password) {
       return password;
+    }
+  }
+
+  @ConfigurationProperties("app")
+  record Settings(String name, Login db, Map<String, String> tokens, List<String> hosts) {}
+
+  @ConfigurationProperties("app")
+  static class Mutable {
+
+    private final Pool pool = new Pool();
+
+    public Pool getPool() {
+      return pool;
+    }
+  }
+
+  static class Pool {
+
+    private int size = 1;
+
+    public int getSize() {
+      return size;
+    }
+
+    public void setSize(int size) {
+      this.size = size;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableConfigurationProperties({Settings.class, Mutable.class})
+  static class Defaults {
+
+    @Bean
+    String plain(@Value("${app.api-key:none}") String key) {
+      return key;
+    }
+
+    @Bean
+    String moved(@Value("${app.moved}") String text) {
+      return text;
+    }
+
+    @Bean
+    @Lazy
+    String lazy(@Value("${app.late:none}") String text) {
+      return text;
     }
   }
 

@@ -1,13 +1,16 @@
 package dev.latchkey.env.internal.follow;
 
+import dev.latchkey.secret.SecretReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
@@ -72,6 +75,17 @@ public final class BeanRefresh {
    */
   private void forgetNames() {
     ConfigurationPropertyCaching.get(context.getEnvironment()).clear();
+  }
+
+  /**
+   * Notes which beans read the properties that a change has added, before those existed.
+   *
+   * @param current returns the text that a field has
+   */
+  public void noteEarlierReaders(
+      PropertyChange change, Function<SecretReference, Optional<String>> current) {
+    holders.ignoring(
+        () -> new AddedProperties(context, holders).noteReaders(change.added(), current));
   }
 
   /** The beans that follow a change: properties first, since the others may copy from them. */

@@ -46,6 +46,9 @@ public final class Holders implements BeanPostProcessor {
   /** The scoped beans that called another scoped bean while they were created. */
   private final Map<String, Set<String>> callers = new ConcurrentHashMap<>();
 
+  /** The singletons that called a scoped bean while they were created. */
+  private final Map<String, Set<String>> singletonCallers = new ConcurrentHashMap<>();
+
   /** The holders that are properties, which Latchkey keeps as they were at startup. */
   private final Set<Holder> frozen = ConcurrentHashMap.newKeySet();
 
@@ -87,8 +90,29 @@ public final class Holders implements BeanPostProcessor {
   /** Notes that a bean would read an imported property if it existed. */
   public void missed(String property, @Nullable String creating) {
     String bean = creating != null ? creating : binding.get();
-    if (bean != null && !bean.equals(NO_BEAN)) {
+    if (bean != null && !bean.equals(NO_BEAN) && CallSite.current().isPresent()) {
       missed.computeIfAbsent(property, key -> ConcurrentHashMap.newKeySet()).add(bean);
+    }
+  }
+
+  /** Returns the beans that asked an import for a property, in any spelling, before it existed. */
+  Stream<String> missing(ConfigurationPropertyName property) {
+    return missed.entrySet().stream()
+        .filter(each -> name(each.getKey()).equals(property))
+        .flatMap(each -> each.getValue().stream());
+  }
+
+  /**
+   * Notes that a bean read a property before its field arrived.
+   *
+   * @param text the text of the field if the bean got the same from elsewhere, or else empty
+   */
+  void readBefore(SecretReference field, String bean, Optional<String> text) {
+    if (!isFixed(bean)) {
+      texts.putIfAbsent(new Holder(field, bean, isSingleton(bean)), text);
+      singletonCallers
+          .getOrDefault(bean, Set.of())
+          .forEach(caller -> texts.putIfAbsent(new Holder(field, caller, false), text));
     }
   }
 
@@ -161,12 +185,7 @@ public final class Holders implements BeanPostProcessor {
         .forEach(each -> names.add(each.name()));
     if (!change.added().isEmpty()) {
       List<ConfigurationPropertyName> added = change.added().stream().map(Holders::name).toList();
-      missed.forEach(
-          (property, readers) -> {
-            if (added.contains(name(property))) {
-              names.addAll(readers);
-            }
-          });
+      added.stream().flatMap(this::missing).forEach(names::add);
       for (String bean : beans.getBeanDefinitionNames()) {
         String prefix = prefixOf(bean, beans);
         if (prefix != null && added.stream().anyMatch(name(prefix)::isAncestorOf)) {
@@ -178,7 +197,7 @@ public final class Holders implements BeanPostProcessor {
     return names;
   }
 
-  private static ConfigurationPropertyName name(String property) {
+  static ConfigurationPropertyName name(String property) {
     return ConfigurationPropertyName.adapt(property, '.');
   }
 
@@ -221,6 +240,7 @@ public final class Holders implements BeanPostProcessor {
       callers.computeIfAbsent(other, key -> ConcurrentHashMap.newKeySet()).add(creating);
     }
     if (ScopedProxyUtils.isScopedTarget(other) && isSingleton(creating) && !isFixed(creating)) {
+      singletonCallers.computeIfAbsent(other, key -> ConcurrentHashMap.newKeySet()).add(creating);
       texts.forEach(
           (holder, text) -> {
             if (holder.name().equals(other)) {
