@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -85,7 +86,10 @@ final class SecretBindFailureAnalyzer extends AbstractFailureAnalyzer<Throwable>
     return ErrorsPage.analysis(ErrorsPage.LOOKUPS, description, action.strip(), masked);
   }
 
-  /** Like Spring Boot, skips an analyzer that cannot be created, or that fails. */
+  /**
+   * Like Spring Boot, skips an analyzer that cannot be created, or that fails, and ends with an
+   * exception that brings its own analysis.
+   */
   private @Nullable FailureAnalysis usualAnalysis(Throwable failure) {
     ClassLoader loader =
         beans instanceof ConfigurableBeanFactory known ? known.getBeanClassLoader() : null;
@@ -106,7 +110,8 @@ final class SecretBindFailureAnalyzer extends AbstractFailureAnalyzer<Throwable>
         logger.trace(each.getClass().getName() + " failed with " + ex.getClass().getName());
       }
     }
-    return null;
+    FailureAnalyzedException analyzed = findCause(failure, FailureAnalyzedException.class);
+    return analyzed != null ? analyzed.analysis() : null;
   }
 
   /** Recognizes a secret by its property, which also works before there is a context. */

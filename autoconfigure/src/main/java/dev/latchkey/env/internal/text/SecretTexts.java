@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -41,6 +42,7 @@ public final class SecretTexts {
   private final Set<String> all = names.keySet();
   private final Function<String, List<String>> properties;
   private final ThreadLocal<@Nullable WeakReference<Object>> derived = new ThreadLocal<>();
+  private final CompletableFuture<Boolean> inUse = new CompletableFuture<>();
   private final Set<String> openers = ConcurrentHashMap.newKeySet();
   private final ThreadLocal<Resolution> current =
       ThreadLocal.withInitial(() -> new Resolution(null));
@@ -73,11 +75,17 @@ public final class SecretTexts {
    * @param name the reference, or the name of an imported property
    */
   public void givenOut(String name, String secret) {
+    inUse.complete(true);
     remember(name, secret);
     remember(name, secret.trim());
     if (!secret.isEmpty() && (current.get().original != null || isForCondition())) {
       current.get().secrets.add(secret);
     }
+  }
+
+  /** Runs a task before the first secret is given out, or now if that has happened. */
+  public void onceInUse(Runnable task) {
+    CompletableFuture<?> ignored = inUse.thenRun(task);
   }
 
   /** Names the properties that have some secrets, or their references if no property does. */
