@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secret Name of the secret, as in latchkey.secrets, that provides username and password for
  *     Redis connections.
  * @param usernameField Field of the secret that holds the username. If the secret has no such
- *     field, connections log in as Redis's default user.
+ *     field, 'spring.data.redis.username' applies.
  * @param passwordField Field of the secret that holds the password.
  */
 @ConfigurationProperties("latchkey.redis")

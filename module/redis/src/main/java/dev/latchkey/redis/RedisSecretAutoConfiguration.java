@@ -14,6 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of Redis connections through Lettuce that log in with a rotating secret.
@@ -35,8 +36,8 @@ public final class RedisSecretAutoConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static RedisSecretClient latchkeyRedisSecretClient() {
-    return new RedisSecretClient();
+  static RedisSecretClient latchkeyRedisSecretClient(Environment environment) {
+    return new RedisSecretClient(environment);
   }
 
   @Bean

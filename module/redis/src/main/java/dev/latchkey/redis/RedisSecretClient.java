@@ -6,6 +6,7 @@ import dev.latchkey.client.login.internal.BootLogin;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
 
@@ -22,6 +23,11 @@ final class RedisSecretClient
   private static final String LOGS_COMMANDS = "io.lettuce.core.protocol.CommandEncoder";
 
   private final LoginRejections rejections = new LoginRejections();
+  private final Environment environment;
+
+  RedisSecretClient(Environment environment) {
+    this.environment = environment;
+  }
 
   LoginRejections rejections() {
     return rejections;
@@ -30,11 +36,6 @@ final class RedisSecretClient
   @Override
   public String bootPrefix() {
     return "spring.data.redis";
-  }
-
-  @Override
-  public boolean defaultsToBootUsername() {
-    return false;
   }
 
   @Override
@@ -78,7 +79,10 @@ final class RedisSecretClient
           credentials,
           LOGS_COMMANDS);
     }
-    RotatingRedisCredentials provider = new RotatingRedisCredentials(credentials);
+    // Next to a URL, Spring Boot leaves this property out of the factory's configuration.
+    String username = environment.getProperty(bootPrefix() + ".username");
+    RotatingRedisCredentials provider =
+        new RotatingRedisCredentials(credentials).withDefaultUsername(username);
     rejections.report(provider);
     builder.redisCredentialsProviderFactory(provider);
   }

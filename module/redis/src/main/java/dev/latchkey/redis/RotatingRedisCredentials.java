@@ -5,9 +5,11 @@ import dev.latchkey.client.UsernamePassword;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.lettuce.RedisCredentialsProviderFactory;
+import org.springframework.util.StringUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -23,23 +25,41 @@ public final class RotatingRedisCredentials
     implements RedisCredentialsProvider, RedisCredentialsProviderFactory {
 
   private final RotatingCredentials credentials;
-  private final Sinks.Many<RotatingCredentials> rotations =
-      Sinks.many().multicast().directBestEffort();
-  private volatile @Nullable UsernamePassword given;
+  private final @Nullable String defaultUsername;
+  private final Sinks.Many<RotatingCredentials> rotations;
+  private final AtomicReference<@Nullable UsernamePassword> given;
 
   /**
-   * Credentials of Redis's default user if the secret holds no username.
+   * Creates credentials for a connection factory. If the secret holds no username, they have the
+   * username of the factory's configuration, or else are those of Redis's default user.
    *
    * @param credentials used for every login
    */
   public RotatingRedisCredentials(RotatingCredentials credentials) {
     this.credentials = credentials;
+    this.defaultUsername = null;
+    this.rotations = Sinks.many().multicast().directBestEffort();
+    this.given = new AtomicReference<>();
     credentials.onRotation(rotated -> rotations.tryEmitNext(credentials));
+  }
+
+  private RotatingRedisCredentials(RotatingRedisCredentials shared, String defaultUsername) {
+    this.credentials = shared.credentials;
+    this.defaultUsername = defaultUsername;
+    this.rotations = shared.rotations;
+    this.given = shared.given;
+  }
+
+  /** Returns the same credentials, with a username for a secret that holds none. */
+  RotatingRedisCredentials withDefaultUsername(@Nullable String username) {
+    return StringUtils.hasText(username) ? new RotatingRedisCredentials(this, username) : this;
   }
 
   @Override
   public RedisCredentialsProvider createCredentialsProvider(RedisConfiguration configuration) {
-    return this;
+    return configuration instanceof RedisConfiguration.WithAuthentication login
+        ? withDefaultUsername(login.getUsername())
+        : this;
   }
 
   /** If Redis rejected the last credentials, waits for newer ones. */
@@ -55,7 +75,7 @@ public final class RotatingRedisCredentials
 
   /** The credentials that were given last. */
   Optional<UsernamePassword> given() {
-    return Optional.ofNullable(given);
+    return Optional.ofNullable(given.get());
   }
 
   RotatingCredentials source() {
@@ -79,8 +99,8 @@ public final class RotatingRedisCredentials
   }
 
   private RedisCredentials give(UsernamePassword current) {
-    given = current;
+    given.set(current);
     return RedisCredentials.just(
-        current.hasUsername() ? current.username() : null, current.password());
+        current.hasUsername() ? current.username() : defaultUsername, current.password());
   }
 }

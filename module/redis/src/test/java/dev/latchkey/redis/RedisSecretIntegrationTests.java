@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -314,6 +316,32 @@ final class RedisSecretIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "none, user2, '', user2",
+    "none, '', redis://user2:@, user2",
+    "none, user2, redis://, user2",
+    "none, '', '', default",
+    "username, user2, '', user1"
+  })
+  void usesSpringBootsUsernameOnlyWhenTheSecretHasNone(
+      String field, String username, String url, String expected) {
+    makeUser("user1", "first");
+    makeUser("user2", "first");
+    acl("SETUSER", "default", ">first");
+    try (ConfigurableApplicationContext application =
+        application(
+            "cache",
+            Application.class,
+            "latchkey.redis.username-field=" + field,
+            "spring.data.redis.username=" + username,
+            url.isEmpty() ? "unused=" : "spring.data.redis.url=" + url + "127.0.0.1:" + port)) {
+      assertThat(whoAmI(application.getBean(StringRedisTemplate.class))).isEqualTo(expected);
+    } finally {
+      acl("SETUSER", "default", "<first");
+    }
+  }
+
   @Test
   void warnsOfSpringBootsLoginWhichTheSecretReplaces(CapturedOutput output) {
     application("cache", Application.class, "spring.data.redis.url=redis://127.0.0.1:" + port)
@@ -330,7 +358,7 @@ final class RedisSecretIntegrationTests {
         .close();
 
     assertThat(output)
-        .containsPattern("spring.data.redis.username .* has no effect: .* default user")
+        .doesNotContainPattern("spring.data.redis.username .* has no effect")
         .containsPattern("spring.data.redis.password .* has no effect")
         .containsPattern("The password in spring.data.redis.url .* has no effect")
         .containsPattern("latchkey.redis.username-field .* has no such field")

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 
 class RotatingRedisCredentialsTests {
 
@@ -67,6 +68,24 @@ class RotatingRedisCredentialsTests {
             });
 
     assertThat(given).containsExactly("first", "second");
+  }
+
+  @Test
+  void keepsTheUsernameOfTheConfigurationWhenOnlyAPasswordRotates() {
+    RedisStandaloneConfiguration configuration = new RedisStandaloneConfiguration();
+    configuration.setUsername("shop");
+    RotatingRedisCredentials factory =
+        new RotatingRedisCredentials(RotatingCredentials.of(secret, "none", "password"));
+    List<String> given = new ArrayList<>();
+    factory
+        .createCredentialsProvider(configuration)
+        .credentials()
+        .subscribe(each -> given.add(each.getUsername() + ":" + password(each)));
+
+    rotate("password", "second");
+
+    assertThat(given).containsExactly("shop:first", "shop:second");
+    assertThat(factory.given().orElseThrow().password()).isEqualTo("second");
   }
 
   @Test

@@ -10,11 +10,6 @@ public interface BootLogin {
   /** The prefix of {@code username} and {@code password}, such as {@code spring.rabbitmq}. */
   String bootPrefix();
 
-  /** Whether Spring Boot's username applies if the secret holds none. */
-  default boolean defaultsToBootUsername() {
-    return true;
-  }
-
   /** The properties below the prefix whose URLs may hold a password that the client ignores. */
   default List<String> bootUrls() {
     return List.of();

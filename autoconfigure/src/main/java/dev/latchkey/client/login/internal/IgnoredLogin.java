@@ -26,13 +26,6 @@ public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasU
             .formatted(secret);
     if (hasUsername) {
       settings.warn(provided, prefix, "username");
-    } else if (!boot.defaultsToBootUsername()) {
-      settings.warn(
-          ("with %s, the username comes only from the secret, so the client logs in as the default"
-                  + " user. Add the username to the secret")
-              .formatted(secret),
-          prefix,
-          "username");
     }
     settings.warn(provided, prefix, "password");
     for (String url : boot.bootUrls()) {
