@@ -455,6 +455,19 @@ public final class KeysetOwner implements Rotator {
     return steps.isDue(keyset.storeTime());
   }
 
+  /** Returns whether this process has to rotate the keyset now. Does not access the store. */
+  boolean isRotationDue() {
+    return purpose == Purpose.SERVICE && steps.isRotationDue();
+  }
+
+  /** Refreshes the keyset, and waits for the databases only if a due rotation depends on them. */
+  void takeDueRotation() {
+    refreshKeys();
+    if (isRotationDue() && data.ask().hasPostponed()) {
+      takePostponedSteps();
+    }
+  }
+
   /** Whether a step is due, or the check of the data that precedes it. */
   boolean awaitsRefresh() {
     return isStepDue() || steps.awaitsData();

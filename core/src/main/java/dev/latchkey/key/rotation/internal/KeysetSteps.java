@@ -122,6 +122,13 @@ record KeysetSteps(
     return next(storeNow).isDue(storeNow);
   }
 
+  /** Returns whether a step is due that brings a new key into use, and so needs no count. */
+  boolean isRotationDue() {
+    Instant now = keyset.storeTime();
+    Step next = next(now);
+    return next.isDue(now) && !next.endsUse();
+  }
+
   boolean awaitsData() {
     return planner(keyset.storeTime()).awaitsData(operations());
   }

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ public final class RefreshSchedule {
 
   /** How long stopping waits for the last uses to be shared. */
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
+
+  /** How long startup waits for rotations that are due. They continue afterwards. */
+  private static final Duration ROTATION_TIMEOUT = Duration.ofSeconds(10);
 
   private final RotationService rotation;
   private final Followers followers;
@@ -119,6 +123,7 @@ public final class RefreshSchedule {
         keysets.add(onDemand("Keyset " + rotator.name(), rotator::refreshKeys));
       }
     }
+    takeDueRotations(owned);
     onDemand("Data of " + owner, afterStartup.toArray(Runnable[]::new)).start(Pacing.SHORTEST);
     Polls polls =
         new Polls(
@@ -132,6 +137,15 @@ public final class RefreshSchedule {
     repeat("Keysets of " + owner, polls.first(), polls::next, () -> {});
   }
 
+  /** A job may end before the first poll, so startup waits for a rotation that is due. */
+  private void takeDueRotations(List<KeysetOwner> keysets) {
+    Following.await(
+        ROTATION_TIMEOUT,
+        keysets.stream()
+            .filter(KeysetOwner::isRotationDue)
+            .map(it -> onDemand("Rotation of keyset " + it.name(), it::takeDueRotation).refresh()));
+  }
+
   /** Steps that wait for a database are taken on a thread of their own, if there is any data. */
   private Following followOwned(KeysetOwner keyset, List<Runnable> afterStartup) {
     Runnable postponed =
@@ -142,16 +156,29 @@ public final class RefreshSchedule {
             postponed.run();
           }
         };
-    SharedUsage usage = keyset.usage();
-    repeat(
-        "Usage of keyset " + keyset.name(),
-        Pacing.SHORTEST,
-        new UsageSharing(usage),
-        usage::shareLast);
     afterStartup.addAll(List.of(keyset.data()::follow, askDatabases));
     Following keys = onDemand("Keyset " + keyset.name(), keyset::refreshKeys, askDatabases);
     keyset.data().steps().refreshWith(keys::wake);
+    shareUsage(keyset, keys);
     return keys;
+  }
+
+  /** Only the shared counter shows that earlier processes have reached the key's usage limit. */
+  private void shareUsage(KeysetOwner keyset, Following keys) {
+    UsageSharing sharing = new UsageSharing(keyset.usage());
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    repeat(
+        "Usage of keyset " + keyset.name(),
+        Pacing.SHORTEST,
+        () -> {
+          boolean mayBecomeDue = isFirst.getAndSet(false) && !keyset.isRotationDue();
+          Duration next = sharing.get();
+          if (mayBecomeDue && keyset.isRotationDue()) {
+            keys.wake();
+          }
+          return next;
+        },
+        keyset.usage()::shareLast);
   }
 
   private Runnable inTheBackground(KeysetOwner keyset) {
