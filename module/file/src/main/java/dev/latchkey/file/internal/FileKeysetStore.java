@@ -7,6 +7,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.ListingKeysetStore;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -95,11 +96,7 @@ final class FileKeysetStore implements ListingKeysetStore {
     return new Erased(
         List.of(
             "%s was rewritten and read back.".formatted(file.path()),
-            replaced.allOverwritten()
-                ? "Every file that it replaced since the store was opened (%s) was overwritten with zeros, synced and removed."
-                    .formatted(replaced.since())
-                : "The files that it replaced are removed, but not all of them could be overwritten first since the store was opened (%s): the file system did not allow it."
-                    .formatted(replaced.since())),
+            replaced.evidence(Path.of(file.path()))),
         List.of(
             "files replaced before %s: each was overwritten if the file system allowed it, which can no longer be verified"
                 .formatted(replaced.since()),

@@ -122,7 +122,7 @@ final class OwnerOnly {
 
   /**
    * Overwrites and removes a file that was replaced. Removes only its name if it was not, and if
-   * the file is a link or has another name, as in a backup made of hard links.
+   * the file is a link or may have another name, as in a backup made of hard links.
    *
    * @return whether nothing of the file is left
    */
@@ -131,7 +131,7 @@ final class OwnerOnly {
       return true;
     }
     boolean isReplaced = Files.notExists(file) || !Files.isSameFile(replaced, file);
-    boolean isOurs = isRegularFile(replaced) && !hasAnotherName(replaced);
+    boolean isOurs = isRegularFile(replaced) && countsNames(replaced) && !hasAnotherName(replaced);
     if (isReplaced && isOurs) {
       try (FileChannel channel = open(replaced, WRITE)) {
         ByteBuffer zeros = ByteBuffer.allocate(Math.toIntExact(channel.size()));
@@ -151,10 +151,14 @@ final class OwnerOnly {
     return Files.isRegularFile(file, NOFOLLOW_LINKS);
   }
 
+  /** Returns whether Java can count the hard links of a file, which it cannot on Windows. */
+  static boolean countsNames(Path file) {
+    return hasUnixAttributes(file);
+  }
+
   /** Whether a file has more than one name; false where the file system does not say so. */
   static boolean hasAnotherName(Path file) throws IOException {
-    return hasUnixAttributes(file)
-        && (int) Files.getAttribute(file, "unix:nlink", NOFOLLOW_LINKS) > 1;
+    return countsNames(file) && (int) Files.getAttribute(file, "unix:nlink", NOFOLLOW_LINKS) > 1;
   }
 
   /**

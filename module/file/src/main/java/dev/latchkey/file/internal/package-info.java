@@ -18,7 +18,8 @@
  * a directory with mode 0700. Every program of the same user can read that key.
  *
  * <p>Each write replaces the file {@code store}. The replaced file is overwritten with zeros,
- * synced to the disk, and removed. If the process crashes first, the next startup does this. A
+ * synced to the disk, and removed. If the process crashes first, the next startup does this. A file
+ * that is not known to have a single hard link is only removed, since a backup may share it. A
  * destruction writes the store without the key, and reads back what it wrote. Its receipt says
  * whether every file that was replaced since the store was opened could be overwritten ({@link
  * Replaced}). That is unknown for the files of earlier processes, and the receipt says so too.

@@ -7,11 +7,14 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +34,7 @@ class FileErasureTests {
 
   @Test
   void overwritesTheOldFileWhenAWriteReplacesIt() throws IOException {
+    Machine.requireUnix("the number of a file's hard links");
     try (FileStore store = fixture.open()) {
       store.keysets().save(ORDERS, "first", 0);
       try (InputStream replaced = watchStoreFile()) {
@@ -47,6 +51,7 @@ class FileErasureTests {
 
   @Test
   void reportsEvidenceAndRemainingRiskWhenErased() throws IOException {
+    Machine.requireUnix("the number of a file's hard links");
     try (FileStore store = fixture.open()) {
       store.keysets().save(ORDERS, "first", 0);
       Erased erased;
@@ -98,12 +103,16 @@ class FileErasureTests {
   }
 
   private String notAllOverwritten() {
+    if (Machine.IS_WINDOWS) {
+      return "The files that it replaced were removed without being overwritten, because the file system does not show whether a backup shares them through a hard link.";
+    }
     return "The files that it replaced are removed, but not all of them could be overwritten first since the store was opened (%s): the file system did not allow it."
         .formatted(OPENED);
   }
 
   @Test
   void overwritesTheOldFileWhenACrashLeftIt() throws IOException {
+    Machine.requireUnix("the number of a file's hard links");
     fixture.make();
     Path left = Files.writeString(fixture.directory().resolve("store.old"), "what was there");
     try (InputStream same = Files.newInputStream(left)) {
@@ -125,20 +134,35 @@ class FileErasureTests {
     assertThat(link).doesNotExist();
   }
 
-  /** Windows does not replace an open file. There, a hard link is overwritten with the file. */
-  private InputStream watchStoreFile() throws IOException {
-    if (!Machine.IS_WINDOWS) {
-      return Files.newInputStream(fixture.storeFile());
-    }
-    Path link = Files.createLink(fixture.root().resolve("watched"), fixture.storeFile());
-    return new InputStream() {
-      private int position;
+  /** A ZIP file system has no attribute for the number of links, like Windows. */
+  @Test
+  void onlyRemovesAFileWhoseLinksCannotBeCounted() throws IOException {
+    try (FileSystem zip =
+        FileSystems.newFileSystem(root.resolve("disk.zip"), Map.of("create", "true"))) {
+      Path file = Files.writeString(zip.getPath("/store"), "second");
+      Path replaced = Files.writeString(zip.getPath("/store.old"), "first");
 
-      @Override
-      public int read() throws IOException {
-        byte[] bytes = Files.readAllBytes(link);
-        return position < bytes.length ? bytes[position++] & 0xff : -1;
-      }
-    };
+      assertThat(OwnerOnly.wipe(replaced, file)).as("overwritten").isFalse();
+
+      assertThat(replaced).doesNotExist();
+      assertThat(new Replaced(OPENED, false).evidence(file))
+          .contains("removed without being overwritten");
+    }
+  }
+
+  @Test
+  void keepsALinkedCopyAndSaysSoWhenErased() throws IOException {
+    try (FileStore store = fixture.open()) {
+      store.keysets().save(ORDERS, "first", 0);
+      Path backup = Files.createLink(root.resolve("backup"), fixture.storeFile());
+      byte[] content = Files.readAllBytes(backup);
+
+      assertThat(store.keysets().erase(ORDERS, 1).evidence()).contains(notAllOverwritten());
+      assertThat(backup).hasBinaryContent(content);
+    }
+  }
+
+  private InputStream watchStoreFile() throws IOException {
+    return Files.newInputStream(fixture.storeFile());
   }
 }
