@@ -376,9 +376,11 @@ class RotationEndpointWebTests {
   }
 
   @Test
-  void isWritableWhenAccessOfAllEndpointsIsUnrestricted() throws Exception {
+  void staysReadOnlyWhenAccessOfAllEndpointsIsUnrestricted() throws Exception {
     start("management.endpoints.access.default=unrestricted");
-    post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 200);
+    JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"compromise\"}", 405);
+    assertThat(refusal.at("/fix").asString()).endsWith("set " + UNRESTRICTED + ".");
+    assertThat(get("/actuator/rotation/orders", 200).at("/generation").asLong()).isEqualTo(1);
   }
 
   @Test

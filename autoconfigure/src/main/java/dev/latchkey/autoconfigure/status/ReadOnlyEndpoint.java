@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.actuate.internal.text.CurlCommands;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,9 +17,11 @@ import org.springframework.util.function.SingletonSupplier;
 /** Explains the 405 of an action, for which Spring Boot has no route while access is read-only. */
 final class ReadOnlyEndpoint {
 
-  private static final EndpointId ID = EndpointId.of("rotation");
+  static final EndpointId ID = EndpointId.of("rotation");
 
   private static final String LIMIT = "management.endpoints.access.max-permitted";
+
+  private static final String ENABLED = "management.endpoint.rotation.enabled";
 
   /** Filters are created before the endpoints may be discovered. Empty if actions are allowed. */
   private final SingletonSupplier<Optional<String>> path;
@@ -33,8 +36,9 @@ final class ReadOnlyEndpoint {
     this.path =
         SingletonSupplier.of(
             () ->
-                access.stream()
-                        .anyMatch(it -> it.accessFor(ID, Access.READ_ONLY) == Access.READ_ONLY)
+                !CurlCommands.areAllowedIn(environment)
+                        || access.stream()
+                            .anyMatch(it -> it.accessFor(ID, Access.READ_ONLY) == Access.READ_ONLY)
                     ? paths.stream().map(it -> it.getPath(ID)).filter(Objects::nonNull).findFirst()
                     : Optional.empty());
   }
@@ -53,8 +57,14 @@ final class ReadOnlyEndpoint {
             + " the application's jar, with --latchkey.action=ACTION --latchkey.keyset=NAME."
             + " For restore, run the command that attention shows (touch .../latchkey-restore-...) on this instance's machine."
             + " To allow actions here, secure"
-            + " the endpoint, and set management.endpoint.rotation.access=unrestricted%s.\"}")
-        .formatted(isLimited ? " and " + LIMIT + "=unrestricted" : "")
+            + " the endpoint, and set %s=unrestricted%s.%s\"}")
+        .formatted(
+            CurlCommands.ACCESS,
+            isLimited ? " and " + LIMIT + "=unrestricted" : "",
+            Binder.get(environment).bind(ENABLED, Boolean.class).isBound()
+                ? " Also remove %s, because Spring Boot rejects both properties together."
+                    .formatted(ENABLED)
+                : "")
         .getBytes(UTF_8);
   }
 }

@@ -7,6 +7,7 @@ import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.actuate.internal.StartupSummary;
+import dev.latchkey.actuate.internal.text.CurlCommands;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.check.internal.ConfiguredPolicies;
@@ -22,6 +23,7 @@ import dev.latchkey.store.StorePolicies;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -91,19 +93,18 @@ public final class RotationEndpointAutoConfiguration {
   @Bean
   @ConditionalOnAvailableEndpoint(endpoint = RotationEndpoint.class)
   StartupSummary.Endpoint latchkeyEndpointAddress(
-      ObjectProvider<PathMappedEndpoints> paths, EndpointAccessResolver access) {
+      ObjectProvider<PathMappedEndpoints> paths,
+      EndpointAccessResolver access,
+      ConfigurableEnvironment environment) {
     EndpointId id = EndpointId.of("rotation");
-    return () ->
-        "%s (%s)"
-            .formatted(
-                paths.stream()
-                    .map(each -> each.getPath(id))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse("JMX"),
-                access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED
-                    ? "unrestricted"
-                    : "read-only");
+    return () -> {
+      Optional<String> path =
+          paths.stream().map(each -> each.getPath(id)).filter(Objects::nonNull).findFirst();
+      boolean allowsActions =
+          access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED
+              && (path.isEmpty() || CurlCommands.areAllowedIn(environment));
+      return "%s (%s)".formatted(path.orElse("JMX"), allowsActions ? "unrestricted" : "read-only");
+    };
   }
 
   @Bean
@@ -126,12 +127,8 @@ public final class RotationEndpointAutoConfiguration {
 
   @Bean
   @ConditionalOnWebApplication
-  @ConditionalOnAvailableEndpoint(
-      endpoint = RotationEndpoint.class,
-      exposure = EndpointExposure.WEB)
-  OpenActionsWarning latchkeyOpenActionsWarning(
-      EndpointAccessResolver access, ConfigurableEnvironment environment) {
-    return new OpenActionsWarning(access, environment);
+  WebActionsFilter latchkeyWebActionsFilter(ConfigurableEnvironment environment) {
+    return new WebActionsFilter(environment);
   }
 
   @Bean

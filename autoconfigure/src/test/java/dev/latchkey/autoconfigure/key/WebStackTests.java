@@ -26,16 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -69,17 +69,32 @@ class WebStackTests {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
-  @ExtendWith(OutputCaptureExtension.class)
-  void warnsWhenAGeneralSettingLetsAnyCallerRotate(WebApplicationType type, CapturedOutput log)
-      throws Exception {
+  @CsvSource({
+    "SERVLET, management.endpoint.rotation.enabled=true, true",
+    "REACTIVE, management.endpoint.rotation.enabled=true, true",
+    "SERVLET, management.endpoints.enabled-by-default=true, false"
+  })
+  void refusesActionsThatOnlyAGeneralSettingAllows(
+      WebApplicationType type, String setting, boolean conflicts) throws Exception {
     try (ConfigurableApplicationContext context =
         run(
             type,
             "--management.endpoint.rotation.access=",
-            "--management.endpoint.rotation.enabled=true")) {
-      assertThat(post(context, "orders", "{\"action\":\"rotate\"}").statusCode()).isEqualTo(200);
-      assertThat(log).containsOnlyOnce("accepts actions over HTTP");
+            "--management.endpoints.web.exposure.include=rotation,loggers",
+            "--" + setting)) {
+      HttpResponse<String> refused = post(context, "orders", "{\"action\":\"compromise\"}");
+
+      assertThat(refused.statusCode()).isEqualTo(405);
+      assertThat(refused.body()).contains("set management.endpoint.rotation.access=unrestricted");
+      assertThat(refused.body().contains("remove management.endpoint.rotation.enabled"))
+          .isEqualTo(conflicts);
+      assertThat(get(context, "/actuator/rotation/orders").body()).contains("\"generation\":1");
+      assertThat(context.getBean(WebEndpointsSupplier.class).getEndpoints())
+          .as("the endpoints with a route that writes")
+          .filteredOn(
+              it -> it.getOperations().stream().anyMatch(op -> op.getType() != OperationType.READ))
+          .map(it -> it.getEndpointId().toString())
+          .containsExactly("loggers");
     }
   }
 

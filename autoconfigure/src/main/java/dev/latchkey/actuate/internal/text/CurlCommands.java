@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.util.UriUtils;
@@ -22,9 +23,16 @@ public record CurlCommands(String url) implements Commands {
   private static final String RESOLVER =
       "org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver";
 
-  /** Whether the application has the actuator, and allows actions at the endpoint. */
+  /** The only property that allows actions over HTTP. */
+  public static final String ACCESS = "management.endpoint.rotation.access";
+
+  /**
+   * Returns whether the application has the actuator, and allows actions over HTTP. Spring Boot's
+   * general settings can only restrict them.
+   */
   public static boolean areAllowedIn(Environment environment) {
     return ClassUtils.isPresent(RESOLVER, CurlCommands.class.getClassLoader())
+        && Binder.get(environment).bind(ACCESS, Access.class).orElse(null) == Access.UNRESTRICTED
         && new PropertiesEndpointAccessResolver(environment)
                 .accessFor(EndpointId.of("rotation"), Access.READ_ONLY)
             == Access.UNRESTRICTED;
