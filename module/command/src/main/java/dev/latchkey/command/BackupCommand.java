@@ -4,11 +4,11 @@ import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
+import dev.latchkey.command.internal.PrivateFiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,19 +52,17 @@ final class BackupCommand {
               description = "For latchkey.backup.public-key.")
           Path publicKey)
       throws IOException {
-    Recovery.generateKeys(privateKey, publicKey);
+    Recovery.generateKeys(
+        PrivateFiles.outside(project, privateKey, "--private-key", "file"), publicKey);
     console.line(
         "Wrote %s. Keep it offline, in two places: without this private key, you cannot decrypt your backups.",
         privateKey);
     console.line(
         "Wrote %s. Add it to the application, and name it in latchkey.backup.public-key.",
         publicKey);
-    Path written = privateKey.toRealPath();
-    if (GitHistory.ignores(written).equals(Optional.of(false))
-        || (Files.isDirectory(project.directory().resolve("src"))
-            && written.startsWith(project.directory().toRealPath()))) {
+    if (GitHistory.ignores(privateKey.toRealPath()).equals(Optional.of(false))) {
       console.note(
-          "Warning: %s is in a project or a Git work tree, where it can be committed or deployed. Move it out now: it opens every backup."
+          "Warning: %s is in another Git work tree, where it can be committed. Move it out now: it opens every backup."
               .formatted(privateKey));
     }
   }

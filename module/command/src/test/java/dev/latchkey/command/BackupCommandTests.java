@@ -102,6 +102,30 @@ class BackupCommandTests {
   }
 
   @Test
+  void writesNoPrivateKeyIntoTheProject() {
+    Path inside = project.directory().resolve("offline.json");
+    Path other = directory.resolve("other.json");
+
+    Run run = project.run("backup", "keygen", "--private-key=" + inside, "--public-key=" + other);
+
+    assertThat(run.code()).isOne();
+    assertThat(run.err()).contains("is inside the project", "Set --private-key to a file outside");
+    assertThat(inside).doesNotExist();
+    assertThat(other).doesNotExist();
+  }
+
+  @Test
+  void writesThePairIntoAWorkingDirectoryThatIsNoProject(@TempDir Path stick) {
+    Path key = stick.resolve("offline.json");
+
+    Run run =
+        Run.in(stick, "backup", "keygen", "--private-key=" + key, "--public-key=" + key + ".pub");
+
+    assertThat(run.code()).as("%s", run).isZero();
+    assertThat(key).isNotEmptyFile();
+  }
+
+  @Test
   void letsOnlyItsOwnerReadThePrivateKey() throws IOException {
     assertThat(Files.getPosixFilePermissions(privateKey))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
