@@ -150,6 +150,10 @@ class MigrateModulesTests {
     assertThat(shop.ok("migrate")).contains("application-db.yml:1 db.password");
 
     library.file("src/main/java/Storage.java", "@SpringBootApplication");
+    assertThat(root.run("migrate").out()).doesNotContain("storage is a module");
+
+    library.file(
+        "pom.xml", "<project><artifactId>storage</artifactId><packaging>war</packaging></project>");
     assertThat(root.run("migrate").out()).contains("shop is a module", "storage is a module");
   }
 

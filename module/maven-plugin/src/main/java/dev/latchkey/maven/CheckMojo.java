@@ -55,11 +55,7 @@ final class CheckMojo extends CommandMojo {
     }
     out.printf("%nChecked: %s%n", checked.isEmpty() ? "no module" : modules.names(checked));
     modules.printSkipped(skipped, out);
-    for (Path each : modules.startableBeside(all)) {
-      out.printf(
-          "Skipped %1$s: it has a main class, but was taken for a library, since another module uses it. To check it, add \"--project %1$s\" to -Dargs.%n",
-          modules.names(List.of(each)));
-    }
+    modules.printStartableBeside(all, "check it", out);
     out.flush();
     if (checked.isEmpty()) {
       throw new MojoFailureException(

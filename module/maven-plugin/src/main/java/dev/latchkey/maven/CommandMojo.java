@@ -136,6 +136,9 @@ abstract class CommandMojo extends AbstractMojo {
           "This goal runs for one application.", left.isEmpty() ? all : left);
     }
     modules.printSkipped(skipped, StandardStreams.errWriter());
+    if (!modules.isConfiguredRoot()) {
+      modules.printStartableBeside(all, "run the goal for it", StandardStreams.errWriter());
+    }
     requireSuccess(run(left.get(0), modules.build(), modules.arguments()));
   }
 
@@ -211,7 +214,7 @@ abstract class CommandMojo extends AbstractMojo {
 
   /** If no module has a configuration, none is skipped, so that the command says what is wrong. */
   boolean serves(Reactor modules) {
-    return modules.layout().hasConfiguration(modules.current()) || modules.configured().isEmpty();
+    return modules.judge().isConfigured(modules.current()) || modules.configured().isEmpty();
   }
 
   /** Finds some modules only once, although Maven calls the goal for each module. */

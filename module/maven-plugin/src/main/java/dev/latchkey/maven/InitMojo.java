@@ -24,8 +24,10 @@ final class InitMojo extends CommandMojo {
   /** A library can have configuration files too, but must not get keys of its own. */
   @Override
   boolean serves(Reactor modules) {
-    return super.serves(modules)
-        && !once(() -> modules.judge().librariesAmong(modules.configured()))
-            .contains(modules.current());
+    if (once(modules::configuredLibraries).contains(modules.current())) {
+      modules.printLibrary("It needs no store and no keys of its own.");
+      return false;
+    }
+    return super.serves(modules);
   }
 }

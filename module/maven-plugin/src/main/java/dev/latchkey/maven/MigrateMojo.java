@@ -1,6 +1,5 @@
 package dev.latchkey.maven;
 
-import dev.latchkey.internal.StandardStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,17 +47,14 @@ final class MigrateMojo extends CommandMojo {
     if (!isOnCommandLine()) {
       return super.serves(modules);
     }
-    List<Path> libraries =
-        once(() -> modules.judge().configuredLibrariesAmong(modules.withoutParents()));
+    List<Path> libraries = once(modules::configuredLibraries);
     Path module = modules.current();
     if (libraries.contains(module) && !modules.setup(module).hasVault()) {
-      StandardStreams.outWriter()
-          .printf(
-              "Skipped %s: it is a library. Each application that uses it says how to move its secrets.%n",
-              modules.names(List.of(module)))
-          .flush();
+      modules.printLibrary("Each application that uses it says how to move its secrets.");
       return false;
     }
-    return super.serves(modules) || modules.judge().startsWithAny(libraries);
+    return super.serves(modules)
+        || (modules.build().hasMainClass()
+            && libraries.stream().anyMatch(modules.build().modules()::contains));
   }
 }

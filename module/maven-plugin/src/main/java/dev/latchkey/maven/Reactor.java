@@ -5,6 +5,7 @@ import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.ModuleSetup;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.internal.StandardStreams;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -57,11 +58,46 @@ record Reactor(
     return applications;
   }
 
-  /** Returns the selected modules that have a main class, but are not among the applications. */
-  List<Path> startableBeside(List<Path> applications) {
-    return withoutParents().stream()
-        .filter(it -> !applications.contains(it) && build.of(it).hasMainClass())
-        .toList();
+  /**
+   * Returns the selected modules whose configuration belongs to applications. If no application is
+   * selected, the user has asked for these modules themselves, and there is none.
+   */
+  List<Path> configuredLibraries() {
+    List<Path> selected = withoutParents();
+    List<Path> applications = judge().allWith(selected);
+    return selected.stream().noneMatch(applications::contains)
+        ? List.of()
+        : selected.stream()
+            .filter(it -> !applications.contains(it) && judge().isConfigured(it))
+            .toList();
+  }
+
+  /** Names the selected modules that have a main class, but are not among the applications. */
+  void printStartableBeside(List<Path> applications, String purpose, PrintWriter out) {
+    for (Path each : withoutParents()) {
+      if (!applications.contains(each) && build.of(each).hasMainClass()) {
+        out.printf(
+                "Skipped %1$s: it has a main class, but was taken for a library, since another module uses it. To %2$s, add \"--project %1$s\" to -Dargs.%n",
+                names(List.of(each)), purpose)
+            .flush();
+      }
+    }
+  }
+
+  /**
+   * Names the current module as a library.
+   *
+   * @param consequence a sentence about what serves the library instead
+   */
+  void printLibrary(String consequence) {
+    String name = names(List.of(current()));
+    String hint =
+        build.hasMainClass()
+            ? " If it is an application too, select it with \"-pl %s\".".formatted(name)
+            : "";
+    StandardStreams.outWriter()
+        .printf("Skipped %s: it is a library. %s%s%n", name, consequence, hint)
+        .flush();
   }
 
   /** An application that starts in the root reads the files there, as in {@code config}. */
@@ -89,7 +125,7 @@ record Reactor(
   }
 
   List<Path> configured() {
-    return modules.stream().map(Reactor::directory).filter(layout::hasConfiguration).toList();
+    return modules.stream().map(Reactor::directory).filter(judge()::isConfigured).toList();
   }
 
   ModuleSetup setup(Path module) {

@@ -174,6 +174,14 @@ class CommandMojoTests {
         "@SpringBootApplication class Api {}");
     applyInit(reactor, args);
 
+    assertThat(home.toFile().list()).doesNotContain("api-prod.key");
+    assertThat(output.getOut()).contains("library: it is a library", "select it with \"-pl ");
+
+    Files.writeString(
+        library.resolve("pom.xml"),
+        "<project><artifactId>library</artifactId><packaging>war</packaging></project>");
+    applyInit(reactor, args);
+
     assertThat(home.toFile().list()).as("once it is an application").contains("api-prod.key");
   }
 

@@ -170,6 +170,18 @@ class SeveralModulesIntegrationTests {
   }
 
   @Test
+  void migrateLeavesALibraryAloneThatHasKeptItsMainClass() throws Exception {
+    String library = libraryWithPassword();
+    write("core/src/main/java/Core.java", "@SpringBootApplication class Core {}");
+
+    assertThat(maven.run(root, "latchkey:migrate", "-Dapply", EMBEDDED).ofSuccess())
+        .contains(
+            "Skipped core: it is a library", "\"-pl core\"", "db.password: in another module");
+    assertThat(root.resolve(library)).hasContent("db.password=Zk48qLp2-db");
+    assertThat(root.resolve("core/.latchkey")).doesNotExist();
+  }
+
+  @Test
   @Tag("thorough")
   void migrateSucceedsAfterInit() throws Exception {
     libraryWithPassword();

@@ -23,10 +23,15 @@ public record ProjectLayout(List<String> names) {
 
   /** Whether Spring Boot would find a configuration file for the application in a directory. */
   public boolean hasConfiguration(Path directory) {
+    return files(directory).findAny().isPresent();
+  }
+
+  /** Lists the configuration files that Spring Boot would find in a directory. */
+  Stream<Path> files(Path directory) {
     return LOCATIONS.stream()
         .flatMap(each -> children(directory.resolve(each)))
-        .map(File::getName)
-        .anyMatch(this::isConfiguration);
+        .filter(file -> isConfiguration(file.getName()))
+        .map(File::toPath);
   }
 
   /** Whether a file has the name of the main configuration file, or of that of a profile. */

@@ -3,6 +3,7 @@ package dev.latchkey.command.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.test.internal.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,17 +109,68 @@ class ApplicationsTests {
           true  | Core.java | public static void main(String[] a) { System.exit(0); }
           true  | Core.java | static void start(Class<?> main) { SpringApplication.run(main); }
           """)
-  void migratesEachModuleWithAMainClass(boolean isLibrary, String file, String source)
+  void recognizesEachFormOfAMainClass(boolean isLibrary, String file, String source)
       throws IOException {
+    nestedBuild("compile");
+    pom("core", BOOT);
+    write("core/" + CONFIGURATION, "");
+    write("core/src/main/java/" + file, source);
+
+    assertThat(applicationsAround("").contains("core")).isNotEqualTo(isLibrary);
+  }
+
+  @Test
+  void takesALibraryThatHasKeptItsMainClassForALibraryInEachGoal() throws IOException {
     nestedBuild("compile");
     pom("core", "");
     write("core/" + CONFIGURATION, "");
-    write("core/src/main/java/" + file, source);
-    Path core = root.resolve("core");
+    write("core/src/main/java/Core.java", MAIN);
+    Path web = root.resolve("apps/web");
 
-    assertThat(judge("").configuredLibrariesAmong(List.of(core, root.resolve("apps/web"))))
-        .isEqualTo(isLibrary ? List.of(core) : List.of());
-    assertThat(judge("").configuredLibrariesAmong(List.of(core))).isEmpty();
+    assertThat(judge("").all()).containsExactly(web);
+    assertThat(judge("").below()).containsExactly(web);
+    assertThat(judge("").allWith(List.of(root.resolve("core"), web))).containsExactly(web);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"war, true", "jar, false"})
+  void takesAWarThatAnotherModuleUsesForAnApplication(String packaging, boolean isApplication)
+      throws IOException {
+    nestedBuild("compile");
+    pom("core", "<packaging>%s</packaging>".formatted(packaging));
+    write("core/src/main/java/Core.java", MAIN);
+
+    assertThat(applicationsAround("").contains("core")).isEqualTo(isApplication);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, , true", "false, true, ", "true, true, false", "true, , "})
+  void takesAModuleThatSkipsRepackagingForALibrary(
+      boolean isApplication, String inParent, String inModule) throws IOException {
+    nestedBuild("compile");
+    pom("parent", BOOT + skip(inParent));
+    pom(
+        "core",
+        "<parent><artifactId>parent</artifactId><relativePath>../parent</relativePath></parent>"
+            + skip(inModule));
+    write("core/src/main/java/Core.java", MAIN);
+
+    assertThat(applicationsAround("").contains("core")).isEqualTo(isApplication);
+  }
+
+  @Test
+  void takesNoRootForAnApplicationBecauseOfAFileThatGitIgnores() throws Exception {
+    nestedBuild("compile");
+    write("apps/web/" + CONFIGURATION, "");
+    write("config/application-local.properties", "");
+    Programs.run(new ProcessBuilder("git", "init", root.toString()));
+    assertThat(judge("").isConfiguredRoot()).isTrue();
+
+    write(".gitignore", "*-local.properties");
+
+    assertThat(judge("").isConfiguredRoot()).isFalse();
+    assertThat(judge("").isConfigured(root)).isFalse();
+    assertThat(judge("").below()).containsExactly(root.resolve("apps/web"));
   }
 
   @Test
@@ -163,6 +215,13 @@ class ApplicationsTests {
               : build);
     }
     return pom.toString();
+  }
+
+  private static String skip(String value) {
+    return value == null
+        ? ""
+        : "<properties><%1$s>%2$s</%1$s></properties>"
+            .formatted("spring-boot.repackage.skip", value);
   }
 
   private static String dependency(String artifact, String scope) {

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.w3c.dom.Element;
 
 /** What the files of Maven or Gradle say about the project in a directory. */
 public final class Build {
@@ -127,7 +126,7 @@ public final class Build {
     // a parent declares Jib for its libraries too
     boolean hasJib =
         maven.poms().stream().limit(1).anyMatch(it -> new MavenBuild(List.of(it)).runs(JIB));
-    return !isPlainJar() || maven.runs("spring-boot-maven-plugin") || (hasJib && maven.runs(JIB));
+    return !isPlainJar() || maven.runs(MavenBuild.BOOT) || (hasJib && maven.runs(JIB));
   }
 
   /** Whether the build files show that the project gets no executable jar from Spring Boot. */
@@ -142,12 +141,16 @@ public final class Build {
           .toList()
           .equals(List.of("false"));
     }
-    List<Element> boot = maven.plugin("spring-boot-maven-plugin").toList();
-    return boot.stream()
-        .flatMap(it -> PomXml.at(it, "configuration/skip"))
-        .findFirst()
-        .map(it -> maven.textOf(it).equals("true"))
-        .orElse(boot.isEmpty());
+    return !maven.runsByDefault(MavenBuild.BOOT);
+  }
+
+  /** Returns whether Maven packages the project for a servlet container. */
+  public boolean isWar() {
+    MavenBuild maven = files.maven(directory);
+    return maven.poms().stream()
+        .limit(1) // a module does not inherit its packaging
+        .flatMap(it -> PomXml.at(it, "packaging"))
+        .anyMatch(it -> maven.textOf(it).equals("war"));
   }
 
   /** The runtime modules, the parents, and the modules that the project needs only to compile. */

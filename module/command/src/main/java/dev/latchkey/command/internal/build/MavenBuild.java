@@ -23,6 +23,8 @@ import org.w3c.dom.Element;
  */
 record MavenBuild(List<Element> poms) {
 
+  static final String BOOT = "spring-boot-maven-plugin";
+
   private static final int MAX_DEPTH = 16;
 
   private static final Pattern BOOT_PROPERTY =
@@ -64,14 +66,18 @@ record MavenBuild(List<Element> poms) {
   /** Returns whether a plugin is declared and not skipped, without a profile or with any one. */
   boolean runs(String artifact) {
     return Stream.concat(poms.stream(), at("profiles/profile"))
-        .map(profile -> withProfile(profile).plugin(artifact).toList())
-        .anyMatch(
-            plugin ->
-                plugin.stream()
-                    .flatMap(it -> PomXml.at(it, "configuration/skip"))
-                    .findFirst()
-                    .map(it -> !textOf(it).equals("true"))
-                    .orElse(!plugin.isEmpty()));
+        .anyMatch(profile -> withProfile(profile).runsByDefault(artifact));
+  }
+
+  /** Returns whether a plugin is declared and not skipped. Its parameter outranks its property. */
+  boolean runsByDefault(String artifact) {
+    Stream<Element> property =
+        artifact.equals(BOOT) ? at("properties/spring-boot.repackage.skip") : Stream.empty();
+    return plugin(artifact).findAny().isPresent()
+        && Stream.concat(
+                plugin(artifact).flatMap(it -> PomXml.at(it, "configuration/skip")), property)
+            .limit(1)
+            .noneMatch(it -> textOf(it).equals("true"));
   }
 
   /** A profile overrides its own POM and the parents, but not a child. */
