@@ -50,7 +50,7 @@ final class MigratedImportsTests {
           optional:vault://KV/shop,vault://KV/absent | fail-fast=true | '' | false
           vault://                                   | fail-fast=true | '' | true
           """)
-  void readsTheSameValuesAndFailsInTheSameCases(
+  void readsTheSameValuesAndNeverStartsWithoutThem(
       String imports, String general, String ofProd, boolean byHand) throws IOException {
     for (String path : PATHS) {
       Map<String, String> fields = new HashMap<>();
@@ -89,7 +89,11 @@ final class MigratedImportsTests {
     }
 
     assertThat(file).content().doesNotContain("vault:/", "spring.cloud.vault.uri");
-    assertThat(outcomes(false)).isEqualTo(before);
+    // during an outage, only a profile that imports nothing starts
+    List<String> healthy = before.subList(0, 2);
+    Stream<String> inOutage =
+        healthy.stream().map(it -> it.matches("(?:-|more|file| )*") ? it : FAILS);
+    assertThat(outcomes(false)).isEqualTo(Stream.concat(healthy.stream(), inOutage).toList());
   }
 
   @Tag("thorough")
@@ -99,7 +103,7 @@ final class MigratedImportsTests {
       textBlock =
           """
           vault://KV/shop                 | ''                                      | ''             | false
-          vault://KV/shop                 | ''                                      | fail-fast=true | true
+          vault://KV/shop                 | ''                                      | fail-fast=true | false
           optional:vault://KV/shop        | enabled=false;failFast=true             | enabled=true   | true
           vault://KV/shop,more.properties | ''                                      | ''             | true
           vault://                        | kv.application-name=prod/named          | ''             | true
@@ -108,7 +112,7 @@ final class MigratedImportsTests {
           """)
   void followsTheOtherSettings(String imports, String general, String ofProd, boolean byHand)
       throws IOException {
-    readsTheSameValuesAndFailsInTheSameCases(imports, general, ofProd, byHand);
+    readsTheSameValuesAndNeverStartsWithoutThem(imports, general, ofProd, byHand);
   }
 
   /** A field that exactly these two paths have, and whose value shows their precedence. */

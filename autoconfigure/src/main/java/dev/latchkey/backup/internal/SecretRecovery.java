@@ -11,8 +11,8 @@ import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretFields;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,9 +66,10 @@ record SecretRecovery(SecretSource store, Set<String> replaced) {
                 path,
                 merge.text(),
                 writes.isEmpty() ? "" : " Pinned versions get their old numbers.");
-    if (!merge.fields.isEmpty()
-        && !areSame(merge.fields, writes.isEmpty() ? held : writes.get(writes.size() - 1))) {
-      writes.add(merge.fields);
+    Map<String, @Nullable Object> fields = merge.fields.values();
+    if (!fields.isEmpty()
+        && !areSame(fields, writes.isEmpty() ? held : writes.get(writes.size() - 1))) {
+      writes.add(fields);
     }
     List<Caution> cautions = pinned.cautions(store, path, newest, newest + writes.size());
     return new RecoveryStep(
@@ -84,25 +85,24 @@ record SecretRecovery(SecretSource store, Set<String> replaced) {
   /** The fields of the store, together with those of the backup. */
   private static final class Merge {
 
-    private final Map<String, @Nullable Object> fields;
+    private final SecretFields fields;
     private final List<String> added = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
     private final List<String> changed = new ArrayList<>();
 
     Merge(Map<String, @Nullable Object> stored) {
-      fields = new LinkedHashMap<>(stored);
+      fields = new SecretFields(stored);
     }
 
     void add(String field, @Nullable Object value, boolean replaces) {
-      boolean differs = !String.valueOf(value).equals(String.valueOf(fields.get(field)));
-      if (!fields.containsKey(field)) {
+      if (fields.add(field, value)) {
         added.add(field);
-        fields.put(field, value);
-      } else if (differs && replaces) {
-        changed.add(field);
-        fields.put(field, value);
-      } else if (differs) {
-        kept.add(field);
+      }
+      if (fields.differs(field, value)) {
+        (replaces ? changed : kept).add(field);
+      }
+      if (replaces) {
+        fields.replace(field, value);
       }
     }
 

@@ -216,7 +216,7 @@ final class CheckCommand implements Callable<Integer> {
     try {
       return project.open(environment);
     } catch (MissingStoreException ex) {
-      SecretStore secrets = SecretStore.of(environment);
+      SecretStore secrets = SecretStore.of(environment).orElse(SecretStore.file);
       if (secrets != SecretStore.vault) {
         SecretSource source =
             secrets == SecretStore.file

@@ -92,7 +92,7 @@ final class PolicyCommand implements Callable<Integer> {
   /** A deployment may set Vault's address in a variable. The policy does not depend on it. */
   private static ConfigurableEnvironment withVault(ConfigurableEnvironment environment) {
     boolean readsVault =
-        SecretStore.of(environment) == SecretStore.file
+        !SecretStore.isForServers(environment)
             && !ConfiguredPolicies.accessIn(environment, false)
                 .secrets(SecretReference.VAULT)
                 .isEmpty();

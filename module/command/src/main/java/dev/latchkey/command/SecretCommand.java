@@ -1,7 +1,10 @@
 package dev.latchkey.command;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.ImportedPaths;
 import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
@@ -11,16 +14,18 @@ import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretFields;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,32 +75,57 @@ final class SecretCommand {
       @Parameters(paramLabel = "PATH", description = PATH) String path,
       @Parameters(paramLabel = "FIELD", arity = "1..*") List<String> fields) {
     SecretReference reference = SecretReference.parsePath(SecretReference.VAULT + "@" + path);
+    SecretStore chosen = store != null ? store : project.secretStore(project.environment());
     for (String field : fields) {
-      if (field.contains("=") && !isKnown(reference.at(field), project, store, console)) {
+      if (field.contains("=") && !isKnown(reference.at(field), project, chosen, console)) {
         throw valueAsArgument(field);
       }
     }
     Map<String, Object> values = new LinkedHashMap<>();
     Iterator<String> typed = console.prompt(fields).iterator();
     fields.forEach(field -> values.put(field, typed.next()));
-    try (OperatorStore target = open(console, project, store, true)) {
+    try (OperatorStore target = open(console, project, chosen, true)) {
+      Optional<SecretValue> held = target.secrets().readNewest(reference.path());
+      Map<String, Object> others = held.map(it -> inOtherSpellings(values, it)).orElse(Map.of());
+      if (!others.isEmpty() && ImportedPaths.of(project, List.of()).contains(reference.path())) {
+        values.putAll(others);
+      }
       console.line(
-          "%s: %s", reference.path(), write(target.secrets(), reference.path(), values, replace));
+          "%s: %s",
+          reference.path(), write(target.secrets(), reference.path(), held, values, replace));
     }
     for (String field : fields) {
       console.line("  ${%s}", reference.at(field));
     }
   }
 
+  /** Returns the new values for those stored fields that an import binds to the same property. */
+  private static Map<String, Object> inOtherSpellings(
+      Map<String, Object> values, SecretValue held) {
+    Map<String, Object> others = new TreeMap<>();
+    Stream.concat(held.fields().stream(), held.texts().keySet().stream())
+        .filter(name -> !values.containsKey(name))
+        .forEach(
+            name ->
+                values.keySet().stream()
+                    .filter(field -> property(field).equals(property(name)))
+                    .forEach(field -> others.put(name, values.get(field))));
+    return others;
+  }
+
+  /** Spring Boot ignores case, dashes and underscores, and takes brackets for dots. */
+  private static String property(String field) {
+    return field.toLowerCase(Locale.ROOT).replaceAll("[-_\\]]", "").replace('[', '.');
+  }
+
   /** Returns whether a field exists, or the configuration refers to it. Creates no store. */
   private static boolean isKnown(
-      SecretReference field, Project project, @Nullable SecretStore store, Console console) {
-    try (OperatorStore source =
-        project.open(store == null ? null : store.name(), false, console::note)) {
+      SecretReference field, Project project, SecretStore store, Console console) {
+    try (OperatorStore source = project.open(store.name(), false, console::note)) {
       if (source
           .secrets()
           .readNewest(field.path())
-          .filter(it -> it.values().containsKey(field.field()))
+          .filter(it -> it.has(requireNonNull(field.field())))
           .isPresent()) {
         return true;
       }
@@ -166,7 +196,8 @@ final class SecretCommand {
           SecretValue secret = source.call(backend -> read(backend, path, true, project));
           Map<String, ? extends @Nullable Object> fields =
               to == SecretStore.sealed ? secret.texts() : secret.values();
-          console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
+          Optional<SecretValue> held = target.secrets().readNewest(path);
+          console.line("%s: %s", path, write(target.secrets(), path, held, fields, replace));
         } catch (LatchkeyException ex) {
           failed = 1;
           console.line("%s: not copied: %s", path, ex.getMessage() + ". " + ex.action());
@@ -214,28 +245,25 @@ final class SecretCommand {
   private static String write(
       SecretSource target,
       String path,
+      Optional<SecretValue> held,
       Map<String, ? extends @Nullable Object> fields,
       boolean replace) {
-    Optional<SecretValue> held = target.readNewest(path);
-    Map<String, @Nullable Object> all =
-        new TreeMap<>(held.map(SecretValue::values).orElse(Map.of()));
+    Map<String, @Nullable Object> stored = held.map(SecretValue::values).orElse(Map.of());
+    SecretFields all = new SecretFields(stored);
     List<String> different =
-        fields.keySet().stream()
-            .filter(each -> all.containsKey(each))
-            .filter(each -> !Objects.equals(all.get(each), fields.get(each)))
-            .toList();
+        fields.keySet().stream().filter(each -> all.differs(each, fields.get(each))).toList();
     if (!different.isEmpty() && !replace) {
-      boolean isUnreadable = all.get(different.get(0)) instanceof LatchkeyException;
+      boolean isUnreadable = stored.get(different.get(0)) instanceof LatchkeyException;
       throw new LatchkeyException(
           "%s already has %s value of %s"
               .formatted(path, isUnreadable ? "a" : "another", String.join(", ", different)),
           "To replace it, add --replace.");
     }
-    if (different.isEmpty() && all.keySet().containsAll(fields.keySet())) {
+    fields.forEach(all::replace);
+    if (!all.hasChanged()) {
       return "unchanged";
     }
-    all.putAll(fields);
-    target.write(path, all, held.map(SecretValue::version).orElse(0L));
+    target.write(path, new TreeMap<>(all.values()), held.map(SecretValue::version).orElse(0L));
     return "wrote " + String.join(", ", fields.keySet());
   }
 }

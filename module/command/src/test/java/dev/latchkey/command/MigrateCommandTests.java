@@ -559,7 +559,7 @@ class MigrateCommandTests {
         .contains("application.yml:5 shop.entry: decrypt it");
 
     assertThat(read("application.yml"))
-        .contains("import: optional:latchkey:secret/orders, classpath:more.yml\n")
+        .contains("import: latchkey:secret/orders?if-exists, classpath:more.yml\n")
         .contains("\nlatchkey.vault.uri: https://vault.example.org:8200\n");
     assertThat(project.resolve("pom.xml"))
         .content()
@@ -641,11 +641,11 @@ class MigrateCommandTests {
 
     assertThat(migrate("--apply").out())
         .contains("application.yml:5 spring.config.import[0]: not translated")
-        .contains("import: \"optional:latchkey:secret/application,optional:latchkey:secret/shop\"");
+        .contains(
+            "import: \"latchkey:secret/application?if-exists,latchkey:secret/shop?if-exists\"");
     write("application.yml", read("application.yml").replace("vault://", "vault://secret/shop"));
 
     assertThat(migrate("--apply").out())
-        .contains("application.yml:5 spring.config.import[0]: as before, the application starts")
         .contains("application.yml:10 spring.cloud.vault.port: remove it");
 
     assertThat(read("application.yml"))
@@ -655,7 +655,7 @@ class MigrateCommandTests {
               application.name: shop
               config:
                 import:
-                  - optional:latchkey:secret/shop
+                  - latchkey:secret/shop?if-exists
               cloud:
                 vault:
                   port: 443

@@ -27,7 +27,9 @@ class MigrateWithoutStoreTests {
 
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.out()).contains("path \"secret/data/shop\"").doesNotContain("set latchkey");
-    assertThat(file).content().contains("latchkey.vault.uri=", "latchkey:secret/shop");
+    assertThat(file)
+        .content()
+        .contains("latchkey.vault.uri=", "import=latchkey:secret/shop?if-exists");
     assertThat(project.resolve(".latchkey")).doesNotExist();
   }
 
@@ -46,7 +48,8 @@ class MigrateWithoutStoreTests {
   void stillNeedsAStoreForASecret() throws IOException {
     Path file = configure(ADDRESS + "mail.password=Zk48qLp2-mail");
 
-    assertThat(Run.in(project, "migrate", "--apply").err()).contains("no store to move secrets to");
+    assertThat(Run.in(project, "migrate", "--apply", "--path=secret/mail").err())
+        .contains("no store to move secrets to");
     assertThat(file).content().contains(ADDRESS, "Zk48qLp2-mail");
   }
 

@@ -59,8 +59,8 @@ public final class ModuleSetup {
   public boolean hasVault() {
     return holds(
         it ->
-            SecretStore.of(it) == SecretStore.vault
-                || (!SecretStore.of(it).isNamedIn(it)
+            SecretStore.vault.isUsedIn(it)
+                || (SecretStore.namedIn(it).isEmpty()
                     && EffectiveProperty.existsBelow("spring.cloud.vault", it)));
   }
 
@@ -68,7 +68,7 @@ public final class ModuleSetup {
   public boolean lacksStore() {
     return holds(
         it ->
-            SecretStore.of(it) == SecretStore.file
+            !SecretStore.isForServers(it)
                 && Environments.text(MissingProviders.STORE, it).matches("(?i)|file")
                 && !Files.isDirectory(project.embeddedStore(it))
                 && usesStore(it, references(it)));

@@ -385,7 +385,7 @@ public final class Project {
    * A text that is the same for two configurations if they have their secrets in the same store.
    */
   public String location(ConfigurableEnvironment environment) {
-    return switch (SecretStore.of(environment)) {
+    return switch (SecretStore.namedIn(environment).orElse(SecretStore.file)) {
       case vault ->
           Environments.text("latchkey.vault.uri", environment).replaceFirst("/$", "")
               + " "
@@ -415,7 +415,7 @@ public final class Project {
       String type, Function<String, String> describe, ConfigurableEnvironment environment) {
     String other = type.equals("jdbc") ? "keysets in the database" : type;
     String keysets = type.matches("vault|file") ? describe.apply(type) : other;
-    SecretStore secrets = SecretStore.of(environment);
+    SecretStore secrets = SecretStore.of(environment).orElse(SecretStore.file);
     return secrets != SecretStore.file && !type.equals(secrets.name())
         ? "%s; secrets in %s".formatted(keysets, describe.apply(secrets.name()))
         : keysets;
@@ -437,11 +437,29 @@ public final class Project {
   }
 
   private static boolean isVault(@Nullable String type, ConfigurableEnvironment environment) {
-    return store(type, environment) == SecretStore.vault;
+    return type == null
+        ? SecretStore.vault.isUsedIn(environment)
+        : type.equals(SecretStore.vault.name());
   }
 
-  private static SecretStore store(@Nullable String type, ConfigurableEnvironment environment) {
-    return type == null ? SecretStore.of(environment) : SecretStore.valueOf(type);
+  private SecretStore store(@Nullable String type, ConfigurableEnvironment environment) {
+    return type == null ? secretStore(environment) : SecretStore.valueOf(type);
+  }
+
+  /** Returns the store with the application's secrets, and fails if it has none. */
+  public SecretStore secretStore(ConfigurableEnvironment environment) {
+    if (SecretStore.namedIn(environment).isEmpty() && !Files.exists(embeddedStore(environment))) {
+      requireModule(); // no application would read a new store in the root of a build
+    }
+    return SecretStore.of(environment)
+        .orElseThrow(
+            () ->
+                new LatchkeyException(
+                    "The configuration names no store for secrets with "
+                        + new Selection(List.of(environment.getActiveProfiles()), platform),
+                    "Nothing was written. Set latchkey.vault.uri or latchkey.sealed-file there, or"
+                        + " name another profile with --profiles. To use the embedded store of this"
+                        + " machine, which no server reads, add --store file."));
   }
 
   private Map<String, String> variables() {

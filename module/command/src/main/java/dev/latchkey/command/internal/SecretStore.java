@@ -1,6 +1,8 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.sealed.internal.SealedSettings;
+import dev.latchkey.store.internal.disk.Development;
+import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The stores for {@code vault@} references. The constants are the values of options. */
@@ -11,14 +13,39 @@ public enum SecretStore {
   sealed;
 
   /**
-   * The store that has the secrets of a configuration. During a move to Vault, that is the sealed
-   * file until its property is removed.
+   * Returns the store in which the application looks for its secrets; empty if it has none, or one
+   * that the command cannot open. During a move to Vault, that is the sealed file until its
+   * property is removed. Opening Vault without an address fails as startup does.
    */
-  public static SecretStore of(ConfigurableEnvironment environment) {
+  public static Optional<SecretStore> of(ConfigurableEnvironment environment) {
     if (sealed.isNamedIn(environment)) {
-      return sealed;
+      return Optional.of(sealed);
     }
-    return vault.isNamedIn(environment) ? vault : file;
+    String type = Environments.text(MissingProviders.STORE, environment);
+    if (!Environments.text("latchkey.vault.uri", environment).isEmpty()
+        || (type.isEmpty() ? vault.isNamedIn(environment) : type.equalsIgnoreCase(vault.name()))) {
+      return Optional.of(vault);
+    }
+    return Optional.of(file)
+        .filter(
+            it -> type.isEmpty() ? Development.isPossible(environment) : it.isNamedIn(environment));
+  }
+
+  /** Returns the application's store if the configuration says where it is. */
+  public static Optional<SecretStore> namedIn(ConfigurableEnvironment environment) {
+    return of(environment).filter(it -> it.isNamedIn(environment));
+  }
+
+  /**
+   * Returns whether the application has its secrets at an address of Vault, or in a sealed file.
+   */
+  public static boolean isForServers(ConfigurableEnvironment environment) {
+    return namedIn(environment).filter(it -> it != file).isPresent();
+  }
+
+  /** Returns whether the application looks for its secrets in this store. */
+  public boolean isUsedIn(ConfigurableEnvironment environment) {
+    return of(environment).equals(Optional.of(this));
   }
 
   /** Whether a configuration names this store. The embedded one can also be the default. */

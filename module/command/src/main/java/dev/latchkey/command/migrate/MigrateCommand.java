@@ -235,7 +235,7 @@ public final class MigrateCommand implements Callable<Integer> {
     warnOfOtherStores(plan, environment);
     if (canApply
         && !obstacle.isEmpty()
-        && SecretStore.of(environment) == SecretStore.file
+        && !SecretStore.isForServers(environment)
         && !plan.deployments().withServer().isEmpty()) {
       return "\nNothing was changed. %s\n".formatted(profilesWithServer(plan));
     }
@@ -251,8 +251,7 @@ public final class MigrateCommand implements Callable<Integer> {
   private void moveSecrets(
       Plan plan, ConfigurableEnvironment environment, Consumer<String> progress) {
     failWithoutStore(plan, environment);
-    if (SecretStore.of(environment) == SecretStore.sealed
-        && project.sealed(environment).isOfLibrary()) {
+    if (SecretStore.sealed.isUsedIn(environment) && project.sealed(environment).isOfLibrary()) {
       throw new LatchkeyException(
           "The %s belongs to a library, which other applications may use"
               .formatted(project.sealed(environment).description()),
@@ -276,7 +275,7 @@ public final class MigrateCommand implements Callable<Integer> {
     // the address of Spring Cloud Vault has become that of the store
     ConfigurableEnvironment environment = plan.movesSecrets() ? before : project.environment();
     warnOfOtherStores(plan, environment);
-    if (SecretStore.of(environment) == SecretStore.file && plan.movesSecrets()) {
+    if (SecretStore.file.isUsedIn(environment) && plan.movesSecrets()) {
       console.print(
           """
 
@@ -286,8 +285,8 @@ public final class MigrateCommand implements Callable<Integer> {
           """);
     }
     String step = "";
-    adviseCopy(plan.neededWithoutVault(), SecretStore.of(environment));
-    if (SecretStore.of(environment) == SecretStore.vault) {
+    SecretStore.of(environment).ifPresent(it -> adviseCopy(plan.neededWithoutVault(), it));
+    if (SecretStore.vault.isUsedIn(environment)) {
       String name = path == null ? null : path(environment).replaceFirst(".*/", "");
       NewPolicies policies = NewPolicies.of(project, name, plan);
       manual.addAll(policies.manual());
@@ -300,7 +299,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private void warnOfOtherStores(Plan plan, ConfigurableEnvironment environment) {
     String remedy =
-        SecretStore.of(environment) == SecretStore.sealed
+        SecretStore.sealed.isUsedIn(environment)
             ? "Store values of its own"
             : "Configure this store";
     for (String each : plan.unresolved()) {

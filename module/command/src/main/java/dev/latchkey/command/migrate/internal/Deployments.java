@@ -107,7 +107,7 @@ public final class Deployments {
    * machine can read it.
    */
   public static boolean namesStore(ConfigurableEnvironment environment) {
-    return SecretStore.of(environment).isNamedIn(environment);
+    return SecretStore.namedIn(environment).isPresent();
   }
 
   /** The configuration of each deployment, and that of profiles that no file names. */
@@ -125,9 +125,7 @@ public final class Deployments {
 
   /** The property that names a store for servers. */
   public static String property(ConfigurableEnvironment environment) {
-    return SecretStore.of(environment) == SecretStore.sealed
-        ? "latchkey.sealed-file"
-        : "latchkey.vault.uri";
+    return SecretStore.sealed.isUsedIn(environment) ? "latchkey.sealed-file" : "latchkey.vault.uri";
   }
 
   Deployment target() {
@@ -285,7 +283,7 @@ public final class Deployments {
     }
 
     boolean isServer() {
-      return SecretStore.of(environment) != SecretStore.file;
+      return SecretStore.isForServers(environment);
     }
 
     /** The text of a property in the active files, whatever this machine sets. */

@@ -4,11 +4,11 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretFields;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +64,7 @@ public final class Migration {
 
   private void writeSecrets(Plan plan, SecretSource store) {
     List<Write> writes = new ArrayList<>();
-    plan.secrets().forEach((path, secrets) -> writes.add(write(store, path, secrets)));
+    plan.secrets().forEach((path, secrets) -> writes.add(write(store, path, secrets, plan)));
     for (Write each : writes) {
       if (!each.fields().equals(each.previous())) {
         store.write(each.path(), each.fields(), each.version());
@@ -80,20 +80,19 @@ public final class Migration {
       Map<String, @Nullable Object> fields,
       long version) {}
 
-  private static Write write(SecretSource store, String path, List<Secret> secrets) {
+  private static Write write(SecretSource store, String path, List<Secret> secrets, Plan plan) {
     SecretValue current = store.readNewest(path).orElse(null);
     Map<String, @Nullable Object> previous = current == null ? Map.of() : current.values();
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>(previous);
+    SecretFields fields = new SecretFields(previous);
     for (Secret each : secrets) {
-      Object other = fields.putIfAbsent(each.field(), each.value());
-      if (other instanceof LatchkeyException unreadable) {
+      if (previous.get(each.field()) instanceof LatchkeyException unreadable) {
         throw new LatchkeyException(
             "%s exists in the %s, and cannot be compared with %s"
                 .formatted(each, store.description(), each.location()),
             "%s. %s".formatted(unreadable.getMessage(), unreadable.action()),
             unreadable);
       }
-      if (other != null && !Objects.equals(other, each.value())) {
+      if (fields.differs(each.field(), each.value())) {
         throw new LatchkeyException(
             "%s has another value in the %s than in %s"
                 .formatted(each, store.description(), each.location()),
@@ -104,8 +103,15 @@ public final class Migration {
                         .formatted(each.reference())
                     + " another path with --path.");
       }
+      if (fields.add(each.field(), each.value()) && !each.isVariable() && plan.isReferenced(each)) {
+        throw new LatchkeyException(
+            "The configuration already refers to %s, and would read the value of %s there"
+                .formatted(each, each.location()),
+            "If that value is right for each profile with this reference, store it with secret put."
+                + " Otherwise, choose another path with --path.");
+      }
     }
-    return new Write(path, previous, fields, current == null ? 0 : current.version());
+    return new Write(path, previous, fields.values(), current == null ? 0 : current.version());
   }
 
   private LatchkeyException undone(Exception cause) {

@@ -97,7 +97,8 @@ final class MovedVariables {
   }
 
   /** Returns the secrets to store below the application's path, and defines their lines. */
-  List<Secret> plan(String path, JasyptMarkers markers, @Nullable Jasypt jasypt) {
+  List<Secret> plan(
+      String path, ImportConflicts imports, JasyptMarkers markers, @Nullable Jasypt jasypt) {
     Map<String, List<Use>> placeholders =
         Stream.concat(
                 uses.placeholders().stream(),
@@ -130,7 +131,7 @@ final class MovedVariables {
       Optional<String> obstacle =
           encrypted.isPresent() && jasypt == null
               ? Optional.of("encrypted with jasypt; add --jasypt-password to move it")
-              : obstacle(each, defined, reference);
+              : obstacle(each, defined, reference).or(() -> imports.obstacle(target));
       if (obstacle.isPresent()) {
         staying.add(SecretRules.withoutSecrets(each.name()) + ": " + obstacle.get());
         continue;

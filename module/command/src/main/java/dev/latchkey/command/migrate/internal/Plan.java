@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,8 @@ public final class Plan {
   private final OtherFiles others;
   private final LocalFiles local;
   private final SpringCloudVault cloud;
-  private final Set<String> imported;
+  private final ImportConflicts imports;
+  private final List<Setting> settings;
   private final Set<Setting> advised = new HashSet<>();
   private final Set<String> forOtherSealedFiles = new LinkedHashSet<>();
   private final Defaults defaults;
@@ -88,8 +90,7 @@ public final class Plan {
     this.expanded = project.build().expandedFiles();
     ApplicationFiles application = ApplicationFiles.in(scan, project.configurationNames());
     List<ConfigurationFile> configuration = application.read();
-    List<Setting> settings =
-        configuration.stream().flatMap(each -> each.settings().stream()).toList();
+    this.settings = configuration.stream().flatMap(each -> each.settings().stream()).toList();
     this.early = EarlyProperties.among(settings);
     this.referenced = EarlyProperties.referencedBy(settings);
     ModuleFiles libraries = ModuleFiles.of(project, scan);
@@ -97,13 +98,15 @@ public final class Plan {
     this.local = LocalFiles.in(project, configuration);
     this.deployments = new Deployments(project, configuration, local);
     this.cloud = new SpringCloudVault(configuration, () -> deployments.environments(project));
-    this.imported =
-        Stream.concat(
-                cloud.importedPaths(),
-                settings.stream()
-                    .flatMap(each -> ImportLocation.in(each, ""))
-                    .flatMap(each -> each.storePath().stream()))
-            .collect(Collectors.toSet());
+    Optional<BuildFile> build = project.build().file();
+    boolean bootstrapsVault =
+        build.filter(each -> each.has(BuildFile.SPRING_CLOUD_VAULT)).isPresent()
+            && OtherFiles.hasBootstrap(scan)
+            && cloud.importedPaths().findAny().isEmpty()
+            && settings.stream()
+                .flatMap(each -> ImportLocation.in(each, ""))
+                .allMatch(each -> each.storePath().isEmpty());
+    this.imports = ImportConflicts.of(project, path, settings, cloud, bootstrapsVault, envFile);
     cloud.byHand().forEach(each -> manual.addAll(each.lines().toList()));
     List<TextFile> ofModules = libraries.sources();
     if (jasypt != null) {
@@ -127,7 +130,6 @@ public final class Plan {
       }
     }
     advised.addAll(defaults.kept());
-    Optional<BuildFile> build = project.build().file();
     if (jasypt != null || build.filter(each -> each.has(BuildFile.JASYPT)).isPresent()) {
       needsJasypt |=
           manual.addAll(
@@ -138,7 +140,7 @@ public final class Plan {
       add(
           build.get(),
           project.build().has("latchkey-spring-boot-starter"),
-          !cloud.byHand().isEmpty() || (imported.isEmpty() && OtherFiles.hasBootstrap(scan)));
+          !cloud.byHand().isEmpty() || bootstrapsVault);
     }
     FollowProperty follow = FollowProperty.of(configuration, scan.files());
     if (follow.isNeeded(replacesSpringCloudVault, !secrets.isEmpty())) {
@@ -199,6 +201,13 @@ public final class Plan {
         .values()
         .forEach(each -> paths.computeIfAbsent(each.path(), p -> new ArrayList<>()).add(each));
     return paths;
+  }
+
+  /** Whether the configuration already refers to the field that a secret would become. */
+  boolean isReferenced(Secret secret) {
+    Pattern reference =
+        Pattern.compile(Pattern.quote(secret.reference().replace("}", "")) + "[}:?]");
+    return settings.stream().map(Setting::value).anyMatch(reference.asPredicate());
   }
 
   /** The path for secrets without a profile. */
@@ -305,7 +314,7 @@ public final class Plan {
 
   private void addSecrets(List<ConfigurationFile> configuration) throws IOException {
     if (variables != null) {
-      variables.plan(path, markers, jasypt).forEach(this::add);
+      variables.plan(path, imports, markers, jasypt).forEach(this::add);
       needsJasypt |= variables.needJasypt(markers);
     }
     configuration.forEach(this::add);
@@ -332,7 +341,7 @@ public final class Plan {
           if (edit.value().contains("${vault@") && !edit.value().equals(setting.value())) {
             for (Deployment each : deployments.brokenByMoving(setting, activation)) {
               unresolved.add(deployments.obstacle(each));
-              if (SecretStore.of(each.environment()) == SecretStore.sealed) {
+              if (SecretStore.sealed.isUsedIn(each.environment())) {
                 adviseOwnValues(each, edit);
               } else if (!each.isServer()) {
                 neededWithoutVault.add(target(configuration, activation));
@@ -390,7 +399,6 @@ public final class Plan {
       return new Edit(setting, setting.name(), setting.value());
     }
     cloud.advice(edit).ifPresent(each -> manual.add(location + ": " + each));
-    cloud.note(edit).ifPresent(each -> left.add(location + ": " + each));
     if (!edit.value().equals(setting.value())) {
       return edit;
     }
@@ -607,14 +615,10 @@ public final class Plan {
 
   private Optional<String> obstacle(
       Setting setting, Activation activation, String target, ValuePart secret) {
-    if (imported.contains(target) && imported.size() > 1 && !early.contains(setting)) {
-      return Optional.of(
-          "not moved, since the application imports %s, where it could override another import; delete it, or choose a --path"
-              .formatted(target));
-    }
     boolean isEditable =
         List.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW).contains(setting.form());
     return obstacle(setting, activation)
+        .or(() -> imports.obstacle(target))
         .or(
             () ->
                 !isEditable || !secret.canBeAReference()

@@ -58,9 +58,8 @@ final class SpringCloudVault {
     if (!byHand.isEmpty()) {
       return new Edit(setting, setting.name(), setting.value());
     }
-    VaultImports imported = imports.get(setting);
-    if (imported != null) {
-      return new Edit(setting, setting.name(), imported.translate(setting));
+    if (imports.containsKey(setting)) {
+      return new Edit(setting, setting.name(), VaultImports.translate(setting));
     }
     String name = name(setting);
     if (name.equals("host") && value("uri", document).isEmpty()) {
@@ -86,16 +85,6 @@ final class SpringCloudVault {
         .filter(each -> name(each).equals(name))
         .map(Setting::value)
         .findFirst();
-  }
-
-  /** What stays as it was about a replaced setting, although the user may expect otherwise. */
-  Optional<String> note(Edit edit) {
-    return !edit.isEmpty()
-            && VaultImports.areIn(edit.setting())
-            && edit.value().contains("optional:latchkey:")
-        ? Optional.of(
-            "as before, the application starts if Vault is down; to prevent that, remove optional:")
-        : Optional.empty();
   }
 
   /** What an operator has to do about a setting that was not, or not completely, replaced. */

@@ -22,8 +22,8 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * The {@code vault:} imports of one document, and the imports that mean the same in Latchkey.
- * Spring Cloud Vault ignores both {@code optional:} and a missing path: only {@code fail-fast}
- * decides whether the application starts without the server.
+ * Spring Cloud Vault ignores a missing path, and so do the new imports. They are never optional:
+ * after an outage at startup, the application would run with placeholders as its secrets.
  */
 final class VaultImports {
 
@@ -75,14 +75,13 @@ final class VaultImports {
   }
 
   /** The value of an import that needs no work {@linkplain #byHand by hand}. */
-  String translate(Setting setting) {
-    Binder properties = deployments.values().iterator().next();
+  static String translate(Setting setting) {
     return LOCATION
         .matcher(setting.value())
-        .replaceAll(each -> Matcher.quoteReplacement(location(each.group(1), properties)));
+        .replaceAll(each -> Matcher.quoteReplacement(location(each.group(1))));
   }
 
-  /** What to write, if replacing each location would change the values or the failures. */
+  /** What to write, if replacing each location would change the values. */
   Optional<String> byHand(List<ConfigurationFile> configuration) {
     Setting first = settings.stream().filter(VaultImports::areIn).findFirst().orElseThrow();
     return obstacle(configuration)
@@ -102,13 +101,9 @@ final class VaultImports {
       return Optional.of(
           "vault:// reads paths for every active profile, also for those that no file names");
     }
-    if (deployments.values().stream().map(VaultImports::failsFast).distinct().count() != 1
-        || deployments.values().stream()
-            .anyMatch(
-                it ->
-                    !text("enabled", "true", it).equalsIgnoreCase("true")
-                        || text("fail-fast", "", it).contains("${"))) {
-      return Optional.of(PREFIX + "enabled or fail-fast depends on the deployment");
+    if (deployments.values().stream()
+        .anyMatch(it -> !text("enabled", "true", it).equalsIgnoreCase("true"))) {
+      return Optional.of(PREFIX + "enabled depends on the deployment");
     }
     List<ImportLocation> all =
         settings.stream().flatMap(each -> ImportLocation.in(each, file.file().name())).toList();
@@ -128,9 +123,7 @@ final class VaultImports {
         (profiles, properties) ->
             imports.put(
                 String.join(" & ", profiles),
-                paths(profiles, properties)
-                    .map(each -> location(each, properties))
-                    .collect(joining(","))));
+                paths(profiles, properties).map(VaultImports::location).collect(joining(","))));
     String general = imports.remove("");
     imports.values().removeIf(each -> each.equals(general));
     if (general != null) {
@@ -208,14 +201,8 @@ final class VaultImports {
                     Stream.of(path), profiles.stream().map(each -> path + separator + each)));
   }
 
-  private static String location(String path, Binder properties) {
-    return failsFast(properties)
-        ? "latchkey:" + path + (path.contains("?") ? "&" : "?") + "if-exists"
-        : "optional:latchkey:" + path;
-  }
-
-  private static boolean failsFast(Binder properties) {
-    return isOn("fail-fast", "false", properties);
+  private static String location(String path) {
+    return "latchkey:" + path + (path.contains("?") ? "&" : "?") + "if-exists";
   }
 
   /** A placeholder counts as true, so that no deployment starts without its secrets. */
