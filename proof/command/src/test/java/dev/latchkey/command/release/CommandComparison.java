@@ -93,7 +93,7 @@ class CommandComparison {
         .contains(
             "  LIBRARY_WITH_VAULT: migrate prints: Wrote secret/core",
             "  LIBRARY_ALONE: creates core/.latchkey",
-            "  LIBRARY_WITH_MAIN_CLASS: creates core/.latchkey",
+            "  LIBRARY_WITH_MAIN_CLASS: creates apps/web/.latchkey",
             "  GATEWAY_WITH_VAULT: check exits with 0",
             "  GATEWAY_WITH_DEPENDENCY: policy exits with 1");
   }

@@ -15,7 +15,19 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
   static final List<IntendedDifference> ALL = List.of();
 
   /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
-  static final List<IntendedDifference> OF_GOALS = List.of();
+  static final List<IntendedDifference> OF_GOALS =
+      List.of(
+          ofBuilds(
+              "init and migrate leave a library alone, also one with a main class, and name it",
+              "- LIBRARY_WITH_MAIN_CLASS: (creates core/.latchkey|migrate prints: Wrote secret/core|file core/.*vault@.*)",
+              "\\+ LIBRARY_WITH_MAIN_CLASS: file core/.*: db.password=Zk48qLp2-db",
+              "\\+ LIBRARY_WITH_MAIN_CLASS: migrate prints: Skipped core",
+              "\\+ LIBRARY_WITH_MAIN_CLASS: migrate prints: -Dargs=put secret/shared/shop/core db.password.*",
+              "\\+ LIBRARY_AFTER_INIT: init prints: Skipped core"),
+          ofBuilds(
+              "A translated import is never optional",
+              "- SPRING_CLOUD_VAULT: file .*: spring.config.import=optional:latchkey:secret/web",
+              "\\+ SPRING_CLOUD_VAULT: file .*: spring.config.import=latchkey:secret/web\\?if-exists"));
 
   /** The differences of {@code add-to}, whose lines name a build of {@link AddToComparison}. */
   static final List<IntendedDifference> OF_ADD_TO = List.of();
@@ -29,6 +41,10 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
     assertThat(intended)
         .as("listed, but not found")
         .allMatch(line -> differences.stream().anyMatch(it -> it.matches(line)));
+  }
+
+  private static IntendedDifference ofBuilds(String reason, String... lines) {
+    return new IntendedDifference(reason, project -> false, List.of(lines));
   }
 
   boolean explains(SeededProject project, String difference) {
