@@ -38,6 +38,11 @@ public final class EncryptedAggregatesAutoConfiguration {
   }
 
   @Bean
+  static SqlMethods latchkeySqlMethods(EncryptingConverter converter) {
+    return new SqlMethods(converter.names());
+  }
+
+  @Bean
   static CriteriaGuard latchkeyCriteriaGuard(EncryptingConverter converter) {
     return new CriteriaGuard(converter.names());
   }

@@ -40,6 +40,11 @@ final class EncryptedProperties {
   /** The encrypted attributes in all tables of an aggregate. */
   Map<AggregatePath, DeclaredEncryption> inAggregate(AggregatePath root) {
     entities(root).forEach(placement::check);
+    return inTables(root);
+  }
+
+  /** Returns the same attributes, without checking that they are in places that are supported. */
+  Map<AggregatePath, DeclaredEncryption> inTables(AggregatePath root) {
     return find(root, next -> true);
   }
 

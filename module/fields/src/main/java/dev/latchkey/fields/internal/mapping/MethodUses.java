@@ -120,6 +120,13 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
     };
   }
 
+  /** Returns each use that SQL makes of a column, as a phrase that names the attribute. */
+  public static Stream<String> describe(
+      String sql, SqlGuard.Column column, Predicate<String> isReturned) {
+    Set<Use> uses = inSql(sql, column.table().name(), column.name(), column.index(), isReturned);
+    return Searchable.withoutIndex(Object.class).unsupported(uses, column.declared().attribute());
+  }
+
   /** Whether SQL writes the column of a blind index, but not its next column. */
   public static boolean omitsNextColumn(String text, String table, String index, String next) {
     Sql sql = read(text).orElse(null);

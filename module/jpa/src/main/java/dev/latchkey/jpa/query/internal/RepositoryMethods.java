@@ -6,7 +6,7 @@ import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.MethodUses;
 import dev.latchkey.fields.internal.mapping.Searchable;
-import dev.latchkey.fields.internal.mapping.Searchable.Use;
+import dev.latchkey.fields.internal.mapping.SqlGuard;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemList;
@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
@@ -46,8 +47,8 @@ import org.springframework.util.StringUtils;
 
 /**
  * Names at startup the repository methods that ciphertexts break. A derived query or JPQL is
- * refused when it is called, so it is only logged. A native query gives wrong results without an
- * error, so it is also a problem of the application.
+ * refused when it is called, so it is only logged. {@link SqlGuard} refuses a native query only
+ * where it is certainly wrong, so such a query is also a problem of the application.
  */
 public final class RepositoryMethods
     implements BeanPostProcessor,
@@ -76,12 +77,20 @@ public final class RepositoryMethods
             each.addQueryCreationListener(this);
             each.addQueryCreationListener(
                 new DeclaredQueries(repositories.getObjectType(), factories));
-            each.addRepositoryProxyPostProcessor(
-                (proxy, repository) ->
-                    repository.getQueryMethods().forEach(method -> checkSql(method, repository)));
+            each.addRepositoryProxyPostProcessor(this::guard);
           });
     }
     return bean;
+  }
+
+  private void guard(ProxyFactory proxy, RepositoryInformation repository) {
+    Class<?> entity = repository.getDomainType();
+    repository.getQueryMethods().forEach(method -> checkSql(method, repository));
+    SqlGuard.addTo(
+        proxy,
+        repository,
+        method -> sql(method, entity),
+        () -> factories.get().columnsBeside(entity).stream().map(SqlGuard.Column::of).toList());
   }
 
   @Override
@@ -124,16 +133,7 @@ public final class RepositoryMethods
     for (String sql : sql(method, repository.getDomainType())) {
       Class<?> result = repository.getReturnedDomainClass(method);
       for (AttributeColumn column : factories.get().columnsBeside(repository.getDomainType())) {
-        AttributeColumn.Index index = column.index();
-        Set<Use> uses =
-            MethodUses.inSql(
-                sql,
-                SqlName.of(column.table()).name(),
-                SqlName.of(column.name()).name(),
-                index == null ? null : SqlName.of(index.name()).name(),
-                name -> returns(result, name));
-        Searchable.withoutIndex(Object.class)
-            .unsupported(uses, column.declared().attribute())
+        MethodUses.describe(sql, SqlGuard.Column.of(column), name -> returns(result, name))
             .forEach(use -> report(repository.getRepositoryInterface(), method, use));
         checkNextColumn(sql, column, repository.getRepositoryInterface(), method);
       }

@@ -61,7 +61,7 @@ public record QueryUse(Use use, List<String> returnedAs) {
         having.add(source.alias());
       }
     }
-    Expressions inner = outer.nested(around.in(select, having));
+    Expressions inner = outer.nested(around.in(select.sources(), having));
     List<String> returnedAs = new ArrayList<>();
     for (Item item : select.items()) {
       boolean isAll = selectsAll(item.value().only(), having);

@@ -20,12 +20,12 @@ public record Scope(
   }
 
   /**
-   * The scope inside of a {@code select}.
+   * The scope inside of a statement with these sources.
    *
    * @param having the aliases of its sources that have the column
    */
-  Scope in(Select select, List<String> having) {
-    List<String> aliases = select.sources().stream().map(Select.Source::alias).toList();
+  Scope in(List<Select.Source> sources, List<String> having) {
+    List<String> aliases = sources.stream().map(Select.Source::alias).toList();
     Predicate<Token> inner =
         token -> {
           String qualifier = token.qualifier();

@@ -80,13 +80,12 @@ record Select(Sql modifiers, List<Item> items, List<Source> sources, Map<String,
     }
     Sql list = parts.get(0).from(1);
     int first = firstItem(list);
-    List<Source> sources = new ArrayList<>();
-    addSources(clauses.remove("from"), sources);
+    List<Source> sources = sources(clauses.remove("from"));
     return Optional.of(
         new Select(
             list.before(first),
             list.from(first).split(",").stream().map(Item::of).toList(),
-            List.copyOf(sources),
+            sources,
             clauses));
   }
 
@@ -103,6 +102,13 @@ record Select(Sql modifiers, List<Item> items, List<Source> sources, Map<String,
     Token next = list.at(first + 1);
     boolean hasArgument = next.isGroup() || next.kind() == Token.Kind.NUMBER;
     return list.at(first).is("on", "top") && hasArgument ? first + 2 : first;
+  }
+
+  /** Parses a list of tables and queries, which may be joined. */
+  static List<Source> sources(@Nullable Sql from) {
+    List<Source> sources = new ArrayList<>();
+    addSources(from, sources);
+    return List.copyOf(sources);
   }
 
   private static void addSources(@Nullable Sql from, List<Source> sources) {

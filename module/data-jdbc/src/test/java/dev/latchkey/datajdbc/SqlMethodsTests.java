@@ -1,0 +1,113 @@
+package dev.latchkey.datajdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.datajdbc.EncryptedAggregateTests.Card;
+import dev.latchkey.datajdbc.EncryptedAggregateTests.Customer;
+import dev.latchkey.datajdbc.EncryptedAggregateTests.Customers;
+import dev.latchkey.datajdbc.EncryptedAggregateTests.Supplier;
+import java.util.List;
+import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.data.jdbc.test.autoconfigure.DataJdbcTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.jdbc.repository.query.Modifying;
+import org.springframework.data.jdbc.repository.query.Query;
+import org.springframework.data.repository.CrudRepository;
+
+@DataJdbcTest
+class SqlMethodsTests {
+
+  private static final String IBAN = "DE02120300000000202051";
+
+  private final UUID id = UUID.randomUUID();
+
+  @Autowired Payees payees;
+
+  @Autowired Customers customers;
+
+  @Autowired SqlMethods methods;
+
+  interface Payees extends CrudRepository<Supplier, UUID> {
+    @Query("select * from #{#tableName} where iban = :iban")
+    List<Supplier> find(@Nullable String iban);
+
+    @Query("select iban from supplier")
+    String stored();
+
+    @Modifying
+    @Query("update supplier set iban = :#{#supplier.iban} where id = :#{#supplier.id}")
+    int change(Supplier supplier);
+
+    @Modifying
+    @Query("delete from supplier where iban in (:ibans)")
+    int erase(String... ibans);
+
+    @Query("select count(*) from card where number = :number")
+    int countCards(String number);
+
+    @Query("select count(*) from customer where home_street = :street or name = :street")
+    int countAt(String street);
+
+    @Query("select count(*) from supplier where iban = :text /* ciphertext */")
+    int countStored(String text);
+  }
+
+  @BeforeEach
+  void save() {
+    payees.save(new Supplier(id, null, IBAN));
+    Customer customer = new Customer();
+    customer.cards = List.of(new Card("4111"));
+    customers.save(customer);
+  }
+
+  @Test
+  void refusesPlaintextForTheColumnsOfAllAggregates() {
+    String stored = payees.stored();
+
+    assertRefused(() -> payees.find(IBAN), "Supplier.iban", "Payees.find compares");
+    assertRefused(() -> payees.erase(stored, IBAN), "Supplier.iban", "Payees.erase compares");
+    assertRefused(
+        () -> payees.change(new Supplier(id, null, IBAN)), "Supplier.iban", "would store");
+    assertRefused(() -> payees.countCards("4111"), "Card.number", "compares");
+    assertRefused(() -> payees.countAt("Main Street"), "Address.street", "compares");
+
+    assertThat(payees.stored()).isEqualTo(stored);
+  }
+
+  @Test
+  void runsWithCiphertextsWithNullAndWithTheComment() {
+    String stored = payees.stored();
+
+    assertThat(payees.find(stored)).map(Supplier::iban).containsExactly(IBAN);
+    assertThat(payees.find(null)).isEmpty();
+    assertThat(payees.countStored(IBAN)).isZero();
+    assertThat(payees.change(new Supplier(id, null, stored))).isOne();
+    assertThat(payees.erase(stored)).isOne();
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void namesTheMethodsThatUseAnEncryptedColumn(CapturedOutput log) {
+    methods.afterSingletonsInstantiated();
+
+    assertThat(log)
+        .contains("Payees.stored selects the column of Supplier.iban", "Payees.change writes")
+        .doesNotContain("Payees.countStored", "Customers.named");
+  }
+
+  private static void assertRefused(ThrowingCallable call, String attribute, String use) {
+    assertThatThrownBy(call)
+        .isInstanceOf(LatchkeyException.class)
+        .hasMessageContainingAll(attribute + " is encrypted", use)
+        .hasMessageNotContaining(IBAN);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.latchkey.fields.internal.mapping;
+
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.repository.core.RepositoryMetadata;
+import org.springframework.data.repository.query.DefaultParameters;
+import org.springframework.data.repository.query.Parameter;
+import org.springframework.data.repository.query.ParametersSource;
+import org.springframework.expression.ExpressionException;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.expression.spel.support.SimpleEvaluationContext;
+
+/** One statement of a repository method, and the values that a call gives to its parameters. */
+final class MethodSql {
+
+  private static final Pattern EXPRESSION = Pattern.compile("[:?]#\\{([^}]*)}");
+
+  /** With its number, the name of the parameter that stands for an expression. */
+  private static final String NAME_OF_EXPRESSION = "$expression";
+
+  private final List<String> expressions = new ArrayList<>();
+  private final List<Parameter> parameters;
+  private final Sql sql;
+  private final List<Integer> placesOfMarks;
+
+  MethodSql(String text, RepositoryMetadata repository, Method method) {
+    String named =
+        EXPRESSION.matcher(text).replaceAll(it -> ":_\\" + NAME_OF_EXPRESSION + add(it.group(1)));
+    this.sql =
+        Sql.read(named.replaceAll("[:?]\\$\\{[^}]*}", ":_").replace("\\:", ":"))
+            .orElseGet(() -> new Sql(text, List.of()));
+    this.placesOfMarks = sql.all().filter(it -> it.is("?")).map(Token::start).sorted().toList();
+    this.parameters =
+        new DefaultParameters(ParametersSource.of(repository, method))
+            .getBindableParameters()
+            .toList();
+  }
+
+  private int add(String expression) {
+    expressions.add(expression);
+    return expressions.size() - 1;
+  }
+
+  /** Returns the statement, which has no tokens if it is not recognized. */
+  Sql sql() {
+    return sql;
+  }
+
+  /** Returns the value of a parameter or a literal; null if that value is null or unknown. */
+  @Nullable Object valueOf(Token token, @Nullable Object[] arguments) {
+    if (token.kind() != Token.Kind.PARAMETER) {
+      return isBinary(token)
+          ? null
+          : token.kind() == Token.Kind.LITERAL ? token.name() : token.text();
+    }
+    Object value = argument(token.text().substring(1), token, arguments);
+    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+  }
+
+  private static boolean isBinary(Token literal) {
+    return literal.text().matches("(?is)(0x|[xb]'|e?'\\\\).*");
+  }
+
+  private @Nullable Object argument(String name, Token token, @Nullable Object[] arguments) {
+    if (name.startsWith("_" + NAME_OF_EXPRESSION)) {
+      return evaluate(expressions.get(Integer.parseInt(name.replaceAll("\\D", ""))), arguments);
+    }
+    String position =
+        name.isEmpty() ? String.valueOf(placesOfMarks.indexOf(token.start()) + 1) : name;
+    for (int i = 0; i < parameters.size(); i++) {
+      Parameter each = parameters.get(i);
+      if (position.equals(String.valueOf(i + 1))
+          || each.getName().filter(name::equals).isPresent()) {
+        return arguments[each.getIndex()];
+      }
+    }
+    return null;
+  }
+
+  /** Reads only properties of the arguments, since Spring Data evaluates the expression again. */
+  private @Nullable Object evaluate(String expression, @Nullable Object[] arguments) {
+    SimpleEvaluationContext context = SimpleEvaluationContext.forReadOnlyDataBinding().build();
+    parameters.forEach(
+        each ->
+            each.getName()
+                .ifPresent(name -> context.setVariable(name, arguments[each.getIndex()])));
+    try {
+      return new SpelExpressionParser().parseExpression(expression).getValue(context, arguments);
+    } catch (ExpressionException ex) {
+      return null;
+    }
+  }
+}

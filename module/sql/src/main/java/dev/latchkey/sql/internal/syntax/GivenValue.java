@@ -1,0 +1,124 @@
+package dev.latchkey.sql.internal.syntax;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * A value from outside of the database that a statement compares with a column, or assigns to it.
+ *
+ * @param parts the parameters and literals of the value; there are several if it is concatenated
+ */
+public record GivenValue(Purpose purpose, List<Token> parts) {
+
+  private static final String[] COMPARISONS = {
+    "=", "<>", "!=", "<", "<=", ">", ">=", "<=>", "in", "between", "from"
+  };
+
+  private static final String[] PATTERNS = {"like", "ilike", "regexp", "rlike", "~", "~*", "!~"};
+
+  /** Functions whose result is of no use either if their argument is a ciphertext. */
+  private static final String[] TEXT_FUNCTIONS = {
+    "lower", "upper", "lcase", "ucase", "trim", "btrim", "ltrim", "rtrim", "unaccent"
+  };
+
+  /** What a statement does with a value. */
+  public enum Purpose {
+    COMPARED,
+    /** It is a pattern for the column. */
+    MATCHED,
+    ASSIGNED
+  }
+
+  /** Returns the values that an expression may result in, as far as they are given. */
+  static List<GivenValue> in(Sql expression, Purpose purpose) {
+    Sql value = withoutTextFunctions(expression);
+    List<Sql> alternatives = alternatives(value);
+    if (!alternatives.isEmpty()) {
+      return alternatives.stream().flatMap(each -> in(each, purpose).stream()).toList();
+    }
+    List<Token> parts = parts(value);
+    return parts.stream().allMatch(GivenValue::isGiven)
+        ? List.of(new GivenValue(purpose, parts))
+        : List.of();
+  }
+
+  /**
+   * Returns the values that one comparison, such as {@code a.email in (?, ?)}, has for a column.
+   */
+  static List<GivenValue> comparedIn(Sql comparison, Predicate<Token> isColumn) {
+    int at = Math.min(comparison.indexOf(COMPARISONS), comparison.indexOf(PATTERNS));
+    int end = at;
+    while (comparison.at(end - 1).is("not", "is", "distinct")) {
+      end--;
+    }
+    Sql left = comparison.before(end);
+    Sql right = comparison.before(comparison.indexOf("escape")).from(at + 1);
+    Purpose purpose = comparison.at(at).is(PATTERNS) ? Purpose.MATCHED : Purpose.COMPARED;
+    List<GivenValue> values = new ArrayList<>();
+    if (reads(left, isColumn)) {
+      values.addAll(in(right, purpose));
+    }
+    if (alternatives(right.unwrapped()).stream().anyMatch(each -> reads(each, isColumn))
+        || reads(right, isColumn)) {
+      values.addAll(in(left, purpose));
+    }
+    return values;
+  }
+
+  /** Returns whether an expression is the column, perhaps in another case or with a fallback. */
+  private static boolean reads(Sql expression, Predicate<Token> isColumn) {
+    Sql value = withoutTextFunctions(expression);
+    return value.isCallOf("coalesce", "ifnull", "nvl")
+        ? reads(value.inside(1).split(",").get(0), isColumn)
+        : isColumn.test(value.only());
+  }
+
+  private static Sql withoutTextFunctions(Sql expression) {
+    Sql value = expression.from(expression.at(0).is("binary") ? 1 : 0).withoutCasts();
+    return value.isCallOf(TEXT_FUNCTIONS) ? withoutTextFunctions(value.inside(1)) : value;
+  }
+
+  /** Returns the members of a list or the results of a choice; empty for any other expression. */
+  private static List<Sql> alternatives(Sql value) {
+    if (value.isQuery()) {
+      return List.of();
+    }
+    if (value.isCallOf("coalesce", "ifnull", "nvl", "any", "all")) {
+      return value.inside(1).split(",");
+    }
+    if (value.at(0).is("case") && value.last().is("end")) {
+      Sql branches = value.before(value.size() - 1).from(1);
+      List<Integer> words = branches.indexes(i -> branches.at(i).is("when", "then", "else"));
+      List<Sql> parts = branches.splitAt(words);
+      return IntStream.range(0, words.size())
+          .filter(i -> !branches.at(words.get(i)).is("when"))
+          .mapToObj(i -> parts.get(i + 1))
+          .toList();
+    }
+    List<Sql> members = value.split(",");
+    return members.size() > 1 ? members : List.of();
+  }
+
+  /** Spring Data accepts a percent sign without quotes around a parameter. */
+  private static List<Token> parts(Sql expression) {
+    Sql value = withoutTextFunctions(expression);
+    List<Sql> parts = value.isCallOf("concat") ? value.inside(1).split(",") : value.split("||");
+    if (parts.size() > 1) {
+      return parts.stream().flatMap(each -> parts(each).stream()).toList();
+    }
+    return List.of(
+        value
+            .before(value.size() - (value.last().is("%") ? 1 : 0))
+            .from(value.at(0).is("%") ? 1 : 0)
+            .only());
+  }
+
+  private static boolean isGiven(Token token) {
+    return switch (token.kind()) {
+      case PARAMETER, LITERAL, NUMBER -> true;
+      default -> token.is("true", "false");
+    };
+  }
+}
