@@ -83,7 +83,7 @@ public final class SecretTexts {
     }
   }
 
-  /** Runs a task before the first secret is given out, or now if that has happened. */
+  /** Runs a task before the first secret is returned, or now if that has happened. */
   public void onceInUse(Runnable task) {
     CompletableFuture<?> ignored = inUse.thenRun(task);
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lease of a value that stays the same: renewed while the store allows it, never replaced. A
- * failed renewal is retried until the lease ends, unless the store says that the lease is gone.
+ * failed renewal is retried until the lease expires, unless the store says that the lease is gone.
  * Vault also refuses a renewal while it cannot reach the database of the leased user.
  */
 final class PinnedLease implements Followed {
