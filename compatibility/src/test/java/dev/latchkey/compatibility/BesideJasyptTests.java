@@ -42,6 +42,7 @@ final class BesideJasyptTests {
         .lines(
             "latchkey.enabled=${ENABLED:true}",
             "latchkey.store.type=file",
+            "spring.profiles.active=prod",
             "latchkey.lookups.follow=" + follows,
             "spring.jmx.enabled=true",
             "management.endpoints.jmx.exposure.include=env,configprops",

@@ -1,6 +1,7 @@
 package dev.latchkey.env.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
 import dev.latchkey.env.internal.raw.Comparison;
 import dev.latchkey.env.internal.raw.Comparison.Result;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
@@ -43,6 +45,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import tools.jackson.databind.json.JsonMapper;
@@ -229,7 +232,7 @@ class HiddenLookupsTests {
     secrets.beforeRead(path -> answer.join());
     LookupApplication application =
         application(
-            "A=REF;B=REF;C=REF;management.endpoints.web.exposure.include=rotation",
+            "A=REF;B=REF;C=REF;#---;C=;management.endpoints.web.exposure.include=rotation",
             "A=c4nary;B=c4nary2;C=");
     application.application().addPrimarySources(List.of(WithEndpoint.class));
 
@@ -279,10 +282,9 @@ class HiddenLookupsTests {
       delimiter = '|',
       textBlock =
           """
-          KEY=      | KEY=REF                             | KEY is empty
-          KEY=      | KEY=REF;spring.profiles.active=test | KEY is empty
           KEY=${X:} | KEY=REF                             | KEY is empty
-          A_B=      | a.b=REF                             | "A_B"
+          X=        | a.b=REF;#---;a.b=                   | a.b is empty
+          KEY=      | a.c=${KEY}                          | "KEY"
           X=        | KEY=${vault@secret/shop#empty}      | vault@secret/shop#empty
           """)
   void refusesAnEmptyValueOnlyForAListedName(String variables, String file, String message)
@@ -296,10 +298,96 @@ class HiddenLookupsTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"OTHER=", "OTHER=;KEY=c4nary2"})
-  void startsIfOnlyAnotherNameIsEmpty(String variables) throws IOException {
-    assertThat(compare(application("OTHER=REF;KEY=REF" + NOT_EMPTY, variables)).get(0).result())
-        .isEqualTo(Result.EMPTY);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KEY=            | KEY=REF                                            | KEY
+          'KEY= '         | KEY=REF                                            | KEY
+          KEY=            | KEY=REF;spring.profiles.active=test                | KEY
+          KEY=            | KEY=REF;spring.profiles.active=dev                 | KEY
+          A_MYKEY=        | a.my-key=REF                                       | a.my-key
+          A_MYKEY=;A_MY_KEY= | a.my-key=REF                                    | a.my-key
+          KEY=            | a.b=https://shop:${KEY:REF}@host                   | a.b
+          KEY=;OLD=       | a.b=${KEY:${OLD:REF}}                              | a.b
+          B_KEY=          | spring.config.import=latchkey:secret/shop?prefix=b. | b.key
+          SPRING_MAIL_PASSWORD= | spring.mail.password=REF;latchkey.mail.secret= | spring.mail.password
+          SPRING_MAIL_PASSWORD= | spring.mail.password=REF;latchkey.redis.secret=s | spring.mail.password
+          PW=             | PW=REF;spring.mail.password=${PW};b=${PW};latchkey.mail.secret=s | PW
+          SPRING_RABBITMQ_SSL_KEYSTOREPASSWORD= | spring.rabbitmq.ssl.key-store-password=REF;latchkey.rabbitmq.secret=s | spring.rabbitmq.ssl.key-store-password
+          """)
+  void refusesAnEmptyVariableThatHidesAReference(String variables, String file, String name)
+      throws IOException {
+    assertThatThrownBy(application(file, variables)::run)
+        .hasMessageStartingWith(name + " is empty, because System Environment Property")
+        .hasMessageEndingWith("hides vault@secret/shop#key")
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).contains("remove the variable", "write '" + name + "='"));
+
+    application(file + ";#---;" + name + "=", variables).run().close();
+    application(file, "").run().close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--a.b=",
+        "--spring.application.json={\"a.b\":\"\"}",
+        "--spring.config.import=configtree:DIR/tree/",
+        "--spring.config.import=file:DIR/.env[.properties]"
+      })
+  void refusesOtherEmptyValuesThatADeploymentPasses(String argument) throws IOException {
+    Files.writeString(Files.createDirectory(directory.resolve("tree")).resolve("a.b"), "");
+    Files.writeString(directory.resolve(".env"), "a.b=");
+    LookupApplication application = application("a.b=REF", "");
+
+    assertThatThrownBy(() -> application.run(argument.replace("DIR", directory.toString())))
+        .hasMessageStartingWith("a.b is empty, because");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          OTHER=            | KEY=REF;OTHER=plain
+          HOST=             | KEY=${HOST:x}REF
+          KEY=;OLD=c4nary2  | a.c=${KEY:${OLD:REF}}
+          SPRING_DATASOURCE_PASSWORD= | spring.datasource.password=REF;latchkey.datasource.secret=s
+          PW=               | spring.data.redis.password=${PW:REF};latchkey.redis.secret=s
+          PW=               | PW=REF;spring.datasource.password=${PW};latchkey.datasources.dataSource.secret=s
+          PW=               | spring.security.oauth2.client.registration.my-idp.client-secret=${PW:REF};latchkey.oauth2.clients.my-idp.secret=s
+          """)
+  void startsIfAnEmptyVariableHidesNoSecretThatIsUsed(String variables, String file)
+      throws IOException {
+    String listed = ";latchkey.lookups.not-empty=PW,spring.datasource.password";
+
+    assertThatCode(() -> application(file + listed, variables).run().close())
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void acceptsAnEmptyValueInAFileOutsideTheJar() throws IOException {
+    Path file = Files.writeString(directory.resolve("site.properties"), "shop.api-key=");
+    LookupApplication application =
+        application("", "")
+            .with(
+                "spring.config.location",
+                "classpath:dev/latchkey/env/hidden.properties," + file.toUri());
+
+    assertThat(compare(application).get(0).result()).isEqualTo(Result.EMPTY);
+  }
+
+  @Test
+  void acceptsAnEmptyVariableInDevelopmentAndInTests() throws IOException {
+    assertThat(valueIn(application("a.my-key=REF", "A_MYKEY=").with("latchkey.store.type", "file")))
+        .isEmpty();
+    assertThat(
+            valueIn(
+                application("a.my-key=REF", "A_MYKEY=")
+                    .with(new MapPropertySource(InMemory.TEST_SOURCE, Map.of()))))
+        .isEmpty();
   }
 
   @Test

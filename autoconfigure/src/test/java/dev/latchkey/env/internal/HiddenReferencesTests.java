@@ -69,7 +69,7 @@ class HiddenReferencesTests {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "shop.api-key=REF;spring.profiles.active=dev",
+        "shop.api-key=REF;spring.profiles.active=dev;latchkey.store.type=file",
         "shop.api-key=REF;latchkey.store.type=memory",
         "shop.key=REF;#---;shop.key=for-my-laptop",
         "shop.key=${UNSET:REF}",
@@ -84,6 +84,18 @@ class HiddenReferencesTests {
             "SHOP_API_KEY", CANARY, "HOST", "shop", "SHOP_OTHER", "${vault@secret/shop#api-key}"));
 
     assertThat(output).doesNotContain("does not use");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dev, vault", "test, vault", "'local,prod', vault", "'local,prod', file"})
+  void comparesOnAServerWhateverItsProfilesAreCalled(
+      String profiles, String store, CapturedOutput output) throws IOException {
+    run(
+        "shop.api-key=REF;spring.profiles.active=%s;latchkey.store.type=%s"
+            .formatted(profiles, store),
+        Map.of("SHOP_API_KEY", CANARY));
+
+    assertThat(output).contains("shop.api-key does not use vault@", "Comparison: differs");
   }
 
   @Test

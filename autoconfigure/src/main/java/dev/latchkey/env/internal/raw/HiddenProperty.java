@@ -34,6 +34,44 @@ public final class HiddenProperty {
     this.properties = properties;
   }
 
+  String name() {
+    return name;
+  }
+
+  /** Returns whether the property would get its secret without the variables that are empty. */
+  boolean isEmptied() {
+    return hiding.isEmptyVariable() && isUncovered(layers, hiding);
+  }
+
+  /** A variable may cover further ones, or a line that blanks the property on purpose. */
+  private boolean isUncovered(PropertyLayers with, Value variable) {
+    PropertyLayers rest = with.without(variable);
+    Resolution before = trace(with);
+    Resolution after = trace(rest);
+    return after.references().size() > before.references().size()
+        || after.values().stream()
+            .filter(
+                each ->
+                    each.isEmptyVariable() && before.values().stream().noneMatch(each::isSameEntry))
+            .anyMatch(each -> isUncovered(rest, each));
+  }
+
+  /** Finds where the text would come from if every secret existed. Reads none. */
+  private Resolution trace(PropertyLayers in) {
+    Resolution resolution = new Resolution(in, properties, secret -> Optional.of("secret"));
+    try {
+      resolution.textOf(name);
+    } catch (LatchkeyException ex) {
+      // what was resolved up to here is known
+    }
+    return resolution;
+  }
+
+  /** Says which empty variable hides which reference. */
+  String describeEmptied() {
+    return "%s is empty, because %s hides %s".formatted(name, hiding.origin(), reference);
+  }
+
   /** What is known without reading the secret. */
   public Comparison uncompared(String reason) {
     return hiding.text().isEmpty()

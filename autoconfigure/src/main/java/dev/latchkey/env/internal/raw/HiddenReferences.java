@@ -4,6 +4,7 @@ import dev.latchkey.env.internal.raw.PropertyLayers.Value;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.SecretReference;
+import dev.latchkey.store.internal.disk.Development;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +25,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 public final class HiddenReferences {
 
-  /** The profiles of development, in which nothing is reported. */
+  /** The profiles for which {@code migrate} advises a comparison by hand. */
   public static final Set<String> QUIET_PROFILES = Set.of("dev", "development", "local", "test");
 
   private static final Logger logger = LoggerFactory.getLogger(HiddenReferences.class);
@@ -42,21 +44,33 @@ public final class HiddenReferences {
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   public List<String> describe(Function<SecretReference, Set<String>> fields) {
-    return find(fields).stream()
-        .map(each -> each.uncompared("Only the running application compares").text())
-        .toList();
+    return Development.isSelected(environment) && Development.usesEmbeddedStore(environment)
+        ? List.of()
+        : find(fields, this::isComparable).stream()
+            .map(each -> each.uncompared("Only the running application compares").text())
+            .toList();
   }
 
   /** Searches an application whose imports have been read. Tests and development have none. */
   public List<HiddenProperty> find() {
-    return find(path -> Set.of());
+    return unlessExempt(find(path -> Set.of(), this::isComparable));
   }
 
-  private List<HiddenProperty> find(Function<SecretReference, Set<String>> fields) {
-    if (!properties.isEnabled()
-        || InMemory.isSelected(environment)
-        || InMemory.isTestWithAnyStore(environment)
-        || environment.matchesProfiles(QUIET_PROFILES.toArray(String[]::new))) {
+  /** Returns the properties that would get a secret, if it were not for an empty variable. */
+  List<HiddenProperty> findEmptied() {
+    return unlessExempt(
+        find(path -> Set.of(), reference -> true).stream()
+            .filter(HiddenProperty::isEmptied)
+            .toList());
+  }
+
+  private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {
+    return found.isEmpty() || Development.isActiveOrTest(environment) ? List.of() : found;
+  }
+
+  private List<HiddenProperty> find(
+      Function<SecretReference, Set<String>> fields, Predicate<String> counts) {
+    if (!properties.isEnabled()) {
       return List.of();
     }
     PropertyLayers layers = PropertyLayers.of(environment, fields);
@@ -64,7 +78,9 @@ public final class HiddenReferences {
     layers.forEachConfigured(
         (name, text) -> {
           try {
-            firstReference(text)
+            properties.references(text).stream()
+                .filter(counts)
+                .findFirst()
                 .ifPresent(it -> found.computeIfAbsent(name, key -> find(name, it, layers)));
           } catch (RuntimeException ex) { // the message of another library may contain a value
             logger.debug("Property {} was not examined: {}", name, ex.getClass().getName());
@@ -84,16 +100,12 @@ public final class HiddenReferences {
     return found;
   }
 
-  /** Leaves out the references to a developer's embedded store. */
-  private Optional<String> firstReference(String text) {
-    return properties.references(text).stream()
-        .filter(
-            each ->
-                !each.startsWith("vault@")
-                    || Stream.of(
-                            "latchkey.vault.uri", "latchkey.sealed-file", "latchkey.store.type")
-                        .anyMatch(environment::containsProperty))
-        .findFirst();
+  /** Without a store of its own, a deployment has no secret at {@code vault@} to compare with. */
+  private boolean isComparable(String reference) {
+    return !reference.startsWith("vault@")
+        || (!InMemory.isSelected(environment)
+            && Stream.of("latchkey.vault.uri", "latchkey.sealed-file", "latchkey.store.type")
+                .anyMatch(environment::containsProperty));
   }
 
   private boolean hides(Value value) {

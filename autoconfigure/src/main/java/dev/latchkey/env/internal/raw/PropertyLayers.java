@@ -28,6 +28,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -52,6 +53,10 @@ final class PropertyLayers {
 
   /** Such a file belongs to one machine, even if a build has packaged it. */
   private static final Pattern DOTENV = Pattern.compile("\\.env[\\]\\[.']");
+
+  /** Options that a start script fills from variables, as in {@code -Dkey=$KEY}. */
+  private static final Pattern PASSED =
+      Pattern.compile("commandLineArgs|systemProperties|spring\\.application\\.json");
 
   private static final Pattern PLACEHOLDER_NAME = Pattern.compile("(?<=\\$\\{)[^${}:]++");
 
@@ -91,13 +96,17 @@ final class PropertyLayers {
   /** The library spring-dotenv answers with environment variables, also if it has found no file. */
   private static boolean onlyRepeatsVariables(
       PropertySource<?> source, ConfigurableEnvironment environment) {
-    return (source.getName().startsWith("dotenvPropertySource")
-            || source.getClass().getName().startsWith("me.paulschwarz.springdotenv."))
+    return isOfDotenvLibrary(source)
         && !new ClassPathResource(".env.properties").exists() // its settings before version 5
         && !environment.containsProperty("springdotenv.directory")
         && !environment.containsProperty("springdotenv.filename")
         && Files.notExists(Path.of(".env"))
         && !new ClassPathResource(".env").exists();
+  }
+
+  private static boolean isOfDotenvLibrary(PropertySource<?> source) {
+    return source.getName().startsWith("dotenvPropertySource")
+        || source.getClass().getName().startsWith("me.paulschwarz.springdotenv.");
   }
 
   private static PropertySource<?> asReferences(
@@ -155,7 +164,7 @@ final class PropertyLayers {
     return found;
   }
 
-  private static String withoutSeparators(String name) {
+  static String withoutSeparators(String name) {
     return name.replaceAll("[-_.\\[\\]]", "");
   }
 
@@ -232,6 +241,17 @@ final class PropertyLayers {
       return layer.source().equals(other.layer.source())
           && variable().equals(other.variable())
           && (variable().isPresent() || relaxed(name).equals(relaxed(other.name)));
+    }
+
+    /** Whether it is blank, and a script or a platform has passed it, which may be by mistake. */
+    boolean isEmptyVariable() {
+      PropertySource<?> source = layer.source();
+      return text.isBlank()
+          && (source instanceof SystemEnvironmentPropertySource
+              || source instanceof ConfigTreePropertySource
+              || PASSED.matcher(source.getName()).matches()
+              || DOTENV.matcher(source.getName()).find()
+              || isOfDotenvLibrary(source));
     }
 
     /** The name of its variable, or else its name and its origin. */
