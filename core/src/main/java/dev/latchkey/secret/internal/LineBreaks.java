@@ -10,12 +10,14 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once of each secret of one line that ends with a line break, as {@code echo} adds it. The
- * value is never changed, because the line break may be part of a key that has encrypted data.
+ * Warns once of each secret of one line that ends with a line break, as {@code echo} adds it, or
+ * with a space. The value is never changed, because that character may be part of a key that has
+ * encrypted data.
  */
 public final class LineBreaks {
 
-  private static final Pattern ONE_LINE_AND_BREAK = Pattern.compile("[^\\r\\n]*+[\\r\\n]++");
+  private static final Pattern ONE_LINE_AND_BLANK =
+      Pattern.compile("[^\\r\\n]*+[\\r\\n]*+(?<=[\\r\\n\\h])");
 
   private final Set<SecretReference> reported = ConcurrentHashMap.newKeySet();
   private final Consumer<String> warnings;
@@ -42,13 +44,14 @@ public final class LineBreaks {
               new SecretReference(
                   reference.prefix(), reference.path(), reference.version(), null, field);
           if ((wanted == null || wanted.equals(field))
-              && ONE_LINE_AND_BREAK.matcher(text).matches()
+              && ONE_LINE_AND_BLANK.matcher(text).matches()
               && reported.add(secret)) {
+            String ending = text.endsWith("\n") || text.endsWith("\r") ? "line break" : "space";
             warnings.accept(
-                ("Secret %s ends with a line break, which is part of its value. Remove the line"
-                        + " break only if the secret is rejected, and never from a key that has"
+                ("Secret %1$s ends with a %2$s, which is part of its value. Remove the %2$s"
+                        + " only if the secret is rejected, and never from a key that has"
                         + " encrypted or signed data")
-                    .formatted(secret));
+                    .formatted(secret, ending));
           }
         });
   }

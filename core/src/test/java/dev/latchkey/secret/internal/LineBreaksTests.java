@@ -7,6 +7,8 @@ import dev.latchkey.secret.SecretValue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LineBreaksTests {
 
@@ -22,6 +24,26 @@ final class LineBreaksTests {
         .satisfiesExactly(
             first -> assertThat(first).startsWith("Secret aws@a# ends with a line break"),
             second -> assertThat(second).startsWith("Secret ssm@b# ends with a line break"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"canary ", "canary\t", "canary\u00a0"})
+  void warnsOfAFinalSpace(String text) {
+    lineBreaks.examine(SecretReference.parse("dir@a#"), SecretValue.ofText("a", text, null));
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("Secret dir@a# ends with a space, which is part of its value. Remove the space")
+        .doesNotContain("canary");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "two words", "first\nsecond\n", "first\nsecond "})
+  void isSilentAboutInnerSpacesAndSeveralLines(String text) {
+    lineBreaks.examine(SecretReference.parse("dir@a#"), SecretValue.ofText("a", text, null));
+
+    assertThat(warnings).isEmpty();
   }
 
   @Test

@@ -56,13 +56,13 @@ class SealedProjectTests {
   }
 
   @Test
-  void warnsOfALineBreakInASealedSecretIfCheckHasTheKey() {
-    shop.put("secret/db password --replace", "echoed\n\n");
-    assertThat(shop.ok("check")).doesNotContain("line break");
+  void warnsOfAFinalSpaceInASealedSecretIfCheckHasTheKey() {
+    shop.put("secret/db password --replace", "pasted \n");
+    assertThat(shop.ok("check")).doesNotContain("ends with");
 
     shop.useKey("first.key");
 
-    assertThat(shop.ok("check")).contains("secret/db#password ends with a line break");
+    assertThat(shop.ok("check")).contains("secret/db#password ends with a space");
   }
 
   @Test

@@ -26,6 +26,9 @@ class SecretCommandIntegrationTests {
 
   private static final String CANARY = "canary-7b1f";
 
+  private static final List<String> IN_A_TERMINAL =
+      List.of("python3", "-c", "import pty, sys; pty.spawn(sys.argv[1:])");
+
   private final BaoServer server = BaoServer.shared();
   private final String mount = server.mountKv(2);
   private final InputStream input = System.in;
@@ -255,7 +258,7 @@ class SecretCommandIntegrationTests {
     typing("BEGIN\nkey\nEND\n", "secret", "put", path("tls"), "key");
     typing("shop\nsecret\n", "secret", "put", path("db"), "user", "password");
 
-    assertThat(stored("tls", "key")).isEqualTo("BEGIN\nkey\nEND");
+    assertThat(stored("tls", "key")).isEqualTo("BEGIN\nkey\nEND\n");
     assertThat(stored("db", "user")).isEqualTo("shop");
     assertThat(stored("db", "password")).isEqualTo("secret");
   }
@@ -266,7 +269,7 @@ class SecretCommandIntegrationTests {
     String output = putInAProcess("BEGIN\nkey\nEND\n", List.of());
 
     assertThat(output).contains("wrote key").doesNotContain("key: ");
-    assertThat(stored("process", "key")).isEqualTo("BEGIN\nkey\nEND");
+    assertThat(stored("process", "key")).isEqualTo("BEGIN\nkey\nEND\n");
   }
 
   /** As {@code latchkey secret put ... | cat} in a terminal does. */
@@ -278,6 +281,26 @@ class SecretCommandIntegrationTests {
     String output = putInAProcess("typed\n\u0004", List.of("python3", "-c", pipe));
 
     assertThat(output).contains("Cannot prompt for a secret").doesNotContain("wrote key");
+  }
+
+  @Test
+  void storesALineThatIsTypedAtThePrompt() throws Exception {
+    assertThat(putInAProcess("typed\n", IN_A_TERMINAL)).contains("wrote key");
+    assertThat(stored("process", "key")).isEqualTo("typed");
+  }
+
+  @Test
+  void refusesSeveralLinesThatArePastedAtThePrompt() throws Exception {
+    assertThat(putInAProcess("-----BEGIN KEY-----\nkey\n-----END KEY-----\n", IN_A_TERMINAL))
+        .contains("has several lines")
+        .doesNotContain("wrote key");
+  }
+
+  @Test
+  void refusesALineThatTheTerminalHasCutOff() throws Exception {
+    assertThat(putInAProcess("a".repeat(5000) + "\n", IN_A_TERMINAL))
+        .contains("too long for a prompt")
+        .doesNotContain("wrote key");
   }
 
   private String putInAProcess(String text, List<String> wrapper) throws Exception {

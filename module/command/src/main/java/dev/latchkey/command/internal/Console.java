@@ -68,15 +68,15 @@ public final class Console {
   }
 
   /**
-   * Reads secrets without showing them. If standard input is not a terminal, all of it is the one
-   * secret, or each line is one of several.
+   * Reads secrets without showing them, from the terminal or else from standard input.
+   *
+   * @see SecretInput
    */
   public List<String> prompt(List<String> names) {
-    java.io.Console terminal = Questions.terminal().orElse(null);
     List<String> values =
-        terminal == null
-            ? input(names.size())
-            : names.stream().map(name -> typed(terminal.readPassword("%s: ", name))).toList();
+        Questions.terminal()
+            .map(terminal -> SecretInput.typed(terminal, names))
+            .orElseGet(() -> SecretInput.piped(input(), names.size()));
     for (int i = 0; i < names.size(); i++) {
       if (i >= values.size() || values.get(i).isEmpty()) {
         throw new LatchkeyException(
@@ -110,11 +110,7 @@ public final class Console {
     }
   }
 
-  private static String typed(char @Nullable [] secret) {
-    return secret == null ? "" : new String(secret);
-  }
-
-  private static List<String> input(int count) {
+  private static String input() {
     try {
       if (isTyped()) {
         throw new LatchkeyException(
@@ -122,8 +118,7 @@ public final class Console {
                 + " redirected",
             "Run the command without `>` and `|`, or pass the secret as standard input.");
       }
-      String text = TextFiles.read(System.in, "The standard input").replaceFirst("\\R$", "");
-      return count == 1 ? List.of(text) : text.lines().toList();
+      return TextFiles.read(System.in, "The standard input");
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
