@@ -37,6 +37,10 @@ public final class EnvFile {
 
   private static final Pattern QUOTED = Pattern.compile("(['\"])(?:" + PLAIN + ")\\1");
 
+  /** The beginning of a value that would be plain or quoted without what follows. */
+  private static final Pattern PLAIN_START =
+      Pattern.compile("(?:" + QUOTED + ")(?=\\s)|ENC\\([A-Za-z0-9+/=]++\\)|" + PLAIN);
+
   /** A value that ends on its line. Only a quote at its beginning has to be closed. */
   private static final Pattern CLOSED =
       Pattern.compile(
@@ -69,9 +73,32 @@ public final class EnvFile {
       }
       if (!isExact) {
         throw refusal(
-            location, name + " has quotes or other characters that programs read differently");
+            location, "%s has %s, which programs read differently".formatted(name, oddity()));
       }
       return value;
+    }
+
+    /** Names the kind of the first character that is not plain, and quotes nothing. */
+    private String oddity() {
+      Matcher plain = PLAIN_START.matcher(value);
+      String rest = plain.lookingAt() ? value.substring(plain.end()) : value;
+      if (rest.isBlank()) {
+        return "a space after its value";
+      }
+      if (rest.matches("(?s)\\s+#.*")) {
+        return "a comment after its value";
+      }
+      return switch (rest.charAt(0)) {
+        case ' ', '\t' -> "a space";
+        case '"', '\'', '`' -> "quotes";
+        case '#' -> "a number sign";
+        case '$' -> "a dollar sign";
+        case '\\' -> "a backslash";
+        default ->
+            rest.matches("(?s)\\p{Punct}.*")
+                ? "punctuation of a shell"
+                : "a character outside of printable ASCII";
+      };
     }
 
     @Override
@@ -142,15 +169,20 @@ public final class EnvFile {
   }
 
   private void addEntries(String text) {
-    String[] entries = text.replaceFirst("\0\\s*+\\z", "").split("\0", -1);
+    int end = text.lastIndexOf('\0');
+    String[] entries = text.substring(0, end).split("\0", -1);
+    if (!text.substring(end + 1).isBlank()) {
+      throw refusal(
+          "%s, entry %s".formatted(this, entries.length + 1),
+          "the input is cut off, since its last entry does not end with NUL");
+    }
     for (int i = 0; i < entries.length; i++) {
       String location = "%s, entry %s".formatted(this, i + 1);
       String[] parts = entries[i].split("=", 2);
       if (parts.length < 2 || !parts[0].matches("[^\\r\\n]+")) {
         throw refusal(location, "expected NAME=value");
       }
-      boolean endsWithLineBreak = parts[1].endsWith("\n") && text.endsWith(entries[i]);
-      add(new Variable(parts[0], parts[1], location, !endsWithLineBreak));
+      add(new Variable(parts[0], parts[1], location, true));
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,7 +29,7 @@ class EnvFileTests {
         List.of(
             "A=1\0KEY=" + value + "\0",
             "KEY=" + value + "\0\r\n",
-            "KEY=" + value + "\0BASH_FUNC_f%%=() {\n}",
+            "KEY=" + value + "\0BASH_FUNC_f%%=() {\n}\0",
             JsonMapper.shared().writeValueAsString(Map.of("KEY", value)))) {
       assertThat(key(text, "UTF-8")).isEqualTo(value);
       assertThat(key(text, "x-UTF-16LE-BOM")).isEqualTo(value);
@@ -62,6 +63,43 @@ class EnvFileTests {
             ex ->
                 assertThat(ex.action().contains("remove the quotes"))
                     .isEqualTo(!value.contains("#")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          ~Zk48 ~          | a space after its value
+          ~"Zk48" ~        | a space after its value
+          ~Zk48 # rotated~ | a comment after its value
+          ~'Zk48' # old~   | a comment after its value
+          ~ENC(Zk48) #~    | a comment after its value
+          ~ Zk48~          | a space
+          Zk48 a           | a space
+          "Zk48 #a"        | quotes
+          Zk48#a           | a number sign
+          Zk48$a           | a dollar sign
+          Zk48\\a          | a backslash
+          Zk48;a           | punctuation of a shell
+          Zk48ä            | a character outside of printable ASCII
+          """)
+  void namesTheKindOfCharacterThatItRefuses(String value, String kind) {
+    assertThatThrownBy(() -> key("KEY=" + value, "UTF-8"))
+        .hasMessageEndingWith("line 1: KEY has %s, which programs read differently", kind);
+  }
+
+  @Test
+  void refusesEntriesThatAreCutOffAnywhereInTheLastOne() {
+    String whole = "A=1\0KEY=Zk48 Zk48Zk48\0";
+
+    for (int length = whole.indexOf("KEY") + 1; length < whole.length(); length++) {
+      String cut = whole.substring(0, length);
+      assertThatThrownBy(() -> key(cut, "UTF-8"))
+          .hasMessageContaining("entry 2: the input is cut off")
+          .hasMessageNotContaining("Zk48");
+    }
   }
 
   @Test
