@@ -161,9 +161,12 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
         : policies(access, engineRules).texts();
   }
 
+  /** A check begins here. It reports an outage at once, but waits for a quota as startup does. */
   @Override
   public String checkLogin() {
-    return new LoginCheck(requireNonNull(connection)).run();
+    VaultConnection open = requireNonNull(connection);
+    open.waitOnlyForQuotas();
+    return new LoginCheck(open).run();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,7 +12,6 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Says how to grant what Vault denied. A denial during startup shows the application's whole
@@ -25,6 +25,9 @@ final class MissingPermissions {
   private final Map<List<PolicyLine>, String> texts = new ConcurrentHashMap<>();
   private Supplier<List<PolicyLine>> policy = List::of;
 
+  /**
+   * @param capabilities returns Vault's answer or its denial, and fails during an outage
+   */
   MissingPermissions(Function<List<String>, VaultAnswer> capabilities) {
     this.capabilities = capabilities;
   }
@@ -63,9 +66,12 @@ final class MissingPermissions {
     return rendered;
   }
 
-  /** Empty if the token has all permissions: then something other than a policy denies access. */
+  /**
+   * Empty if the token has all permissions: then something other than a policy denies access. Also
+   * empty during an outage, which says nothing about permissions.
+   */
   private String withMissingMarked(List<PolicyLine> needed) {
-    List<PolicyLine> missing = missing(needed, granted(needed));
+    List<PolicyLine> missing = granted(needed).map(it -> missing(needed, it)).orElse(List.of());
     if (missing.isEmpty()) {
       return "";
     }
@@ -82,8 +88,10 @@ final class MissingPermissions {
 
   /** Of some rules, those that Vault says the token lacks; none if the token may not ask. */
   List<PolicyLine> knownToBeMissing(List<PolicyLine> needed) {
-    JsonNode granted = granted(needed);
-    return granted.isObject() ? missing(needed, granted) : List.of();
+    return granted(needed)
+        .filter(JsonNode::isObject)
+        .map(it -> missing(needed, it))
+        .orElse(List.of());
   }
 
   /** Of some rules, those that the token lacks, or the one that allows it to ask for that. */
@@ -104,12 +112,12 @@ final class MissingPermissions {
     return capabilities.apply(lines.stream().map(PolicyLine::literalPath).toList());
   }
 
-  /** The token's capabilities by path; nothing if it may not ask for them. */
-  private JsonNode granted(List<PolicyLine> lines) {
+  /** Returns the capabilities by path: none if the token may not ask, and empty after a failure. */
+  private Optional<JsonNode> granted(List<PolicyLine> lines) {
     try {
-      return ask(lines).body().path("data");
+      return Optional.of(ask(lines).body().path("data"));
     } catch (LatchkeyException ex) {
-      return MissingNode.getInstance();
+      return Optional.empty();
     }
   }
 

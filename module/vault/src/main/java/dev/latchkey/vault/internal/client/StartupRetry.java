@@ -43,7 +43,7 @@ public final class StartupRetry {
           .timeout(QUOTA_TOTAL)
           .build();
 
-  private final RetryPolicy policy;
+  private volatile RetryPolicy policy;
   private final VaultAddress address;
   private final LongSupplier nanoTime;
   private volatile boolean answered;
@@ -89,6 +89,14 @@ public final class StartupRetry {
   /** Retries nothing from now on: a running application keeps what it has during an outage. */
   void startupIsOver() {
     over = true;
+  }
+
+  /** Repeats only the requests that exceed a quota from now on, each for the whole time. */
+  synchronized void waitOnlyForQuotas() {
+    policy = QUOTA_ONLY;
+    begun = null;
+    answered = true;
+    over = false;
   }
 
   VaultAnswer execute(Supplier<VaultAnswer> request) {

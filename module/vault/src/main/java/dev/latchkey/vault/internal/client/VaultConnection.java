@@ -49,8 +49,7 @@ public final class VaultConnection implements AutoCloseable {
   private final ReadProofs proofs;
   private final StartupRetry startupRetry;
   private final AgentToken agentToken = new AgentToken();
-  private final MissingPermissions permissions =
-      new MissingPermissions(paths -> post("sys/capabilities-self", Map.of("paths", paths)));
+  private final MissingPermissions permissions = new MissingPermissions(this::capabilities);
   private final DeniedRequests denied = new DeniedRequests(this::post, this::login);
 
   private VaultConnection(
@@ -190,6 +189,16 @@ public final class VaultConnection implements AutoCloseable {
   public VaultErrors errors(String attempt, String path, String mounting, String... capabilities) {
     return new VaultErrors(
         address, attempt, PolicyLine.allowing(path, capabilities), mounting, permissions);
+  }
+
+  /** Returns the token's capabilities, or Vault's refusal to tell them. Anything else fails. */
+  private VaultAnswer capabilities(List<String> paths) {
+    String path = "sys/capabilities-self";
+    VaultAnswer answer = post(path, Map.of("paths", paths));
+    if (answer.status() != 200 && !answer.isDenied()) {
+      throw errors("read the token's permissions", path, "", "update").of(answer);
+    }
+    return answer;
   }
 
   public String howToGrant(PolicyLine denied) {
@@ -412,6 +421,11 @@ public final class VaultConnection implements AutoCloseable {
     startupRetry.startupIsOver();
     http.startupIsOver();
     permissions.startupIsOver();
+  }
+
+  /** Lets each further request wait for a rate limit quota, but for no other outage. */
+  public void waitOnlyForQuotas() {
+    startupRetry.waitOnlyForQuotas();
   }
 
   /** Stops all background tasks and revokes the token, unless it was provided from outside. */

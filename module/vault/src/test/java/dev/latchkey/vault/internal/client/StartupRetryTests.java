@@ -50,4 +50,21 @@ class StartupRetryTests {
 
     assertThat(answer.status()).isEqualTo(status);
   }
+
+  @ParameterizedTest
+  @CsvSource({"429, 200", "503, 503"})
+  void waitsOnlyForAQuotaDuringACheck(int first, int status) {
+    Iterator<Integer> statuses = List.of(first, 200).iterator();
+    StartupRetry retry =
+        new StartupRetry(
+            RetryPolicy.builder().delay(Duration.ZERO).build(),
+            VaultAddress.parse("https://vault.example.org", false, null),
+            () -> 0);
+    retry.startupIsOver();
+
+    retry.waitOnlyForQuotas();
+
+    assertThat(retry.execute(() -> VaultAnswer.of(statuses.next(), null, new byte[0])).status())
+        .isEqualTo(status);
+  }
 }
