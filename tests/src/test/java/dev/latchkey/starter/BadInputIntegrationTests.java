@@ -326,13 +326,13 @@ class BadInputIntegrationTests {
             "path of a reference",
             "app.password=${vault@{kv}/order-db#password}",
             "Origin: URL [file:application.properties] - 8:14",
-            "Write it: `vault kv put {kv}/order-db password=...`. Or let Latchkey generate it at"
+            "Write it: `latchkey secret put {kv}/order-db password --store vault`. Or let Latchkey generate it at"
                 + " first startup: ${vault@{kv}/order-db?generate=32#password}"),
         OnServer.with(
             "field of a reference",
             "app.password=${vault@{kv}/orders-db#pasword}",
             "{kv}/orders-db in Vault at {uri} has no field 'pasword' (found password)",
-            "Did you mean 'password'? Write it: `vault kv patch {kv}/orders-db pasword=...`."),
+            "Did you mean 'password'? Write it: `latchkey secret put {kv}/orders-db pasword --store vault`."),
         OnServer.with(
             "value without text",
             "app.password=${vault@{kv}/nested#password}",

@@ -218,7 +218,7 @@ final class ParameterSource implements SecretSource, StorePolicies {
         name.isHierarchy()
             ? "An import takes the parameters below a name, or the fields of a JSON parameter. "
                 + howToCreate(name + "/" + field)
-            : "To add '%s' to the JSON object, run `%s --overwrite --value ...`."
+            : "To add '%s' to the JSON object, write it together with all other fields: `%s --overwrite --value ...`."
                 .formatted(field, command("put-parameter", name.text())));
   }
 

@@ -240,7 +240,7 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
         isFirst
             ? "Check its name. If it is new, create it: `aws secretsmanager create-secret --region %s --name %s --secret-string ...`. If it is elsewhere, set latchkey.aws.region to its region."
                 .formatted(Shell.quote(manager.region()), Shell.quote(name))
-            : "To add '%s' to the JSON object, run `%s --secret-string ...`."
+            : "To add '%s' to the JSON object, write it together with all other fields: `%s --secret-string ...`."
                 .formatted(field, command("put-secret-value", name)));
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.sealed;
 import dev.latchkey.sealed.internal.SealedSecretSource;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.store.internal.SecretsWithoutStore;
 import org.springframework.core.env.Environment;
 
@@ -20,7 +21,8 @@ final class SealedFileProvider implements SecretsWithoutStore {
     SecretSource source =
         SealedSecretSource.at(
             SealedSettings.location(environment).orElseThrow(),
-            () -> SealedSettings.keys(environment));
+            () -> SealedSettings.keys(environment),
+            PutCommand.of(environment));
     source.open();
     return source;
   }

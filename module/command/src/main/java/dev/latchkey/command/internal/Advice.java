@@ -47,12 +47,16 @@ public final class Advice {
           each.longestName(),
           each.arity().max() == 0 ? List.of() : List.copyOf(each.originalStringValues()));
     }
-    String profiles = System.getProperty("spring.profiles.active");
-    if (profiles != null) { // unlike a variable, it does not outlast this process
+    Invocation invocation = Invocation.of(command);
+    String profiles =
+        System.getProperty(
+            "spring.profiles.active",
+            invocation.variables().getOrDefault("SPRING_PROFILES_ACTIVE", ""));
+    if (!profiles.isBlank()) { // they may be set for this process alone
       options.putIfAbsent(PROFILES, List.of(profiles));
     }
     List<String> names = List.of(command.qualifiedName().split(" ", -1));
-    return new Advice(Invocation.of(command).launcher(), names.subList(1, names.size()), options);
+    return new Advice(invocation.launcher(), names.subList(1, names.size()), options);
   }
 
   /** The same advice with another value of an option, or with a flag. */

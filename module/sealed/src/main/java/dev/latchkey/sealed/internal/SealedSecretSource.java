@@ -1,9 +1,9 @@
 package dev.latchkey.sealed.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.internal.PutCommand;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +22,7 @@ public final class SealedSecretSource implements SecretSource {
   private final Supplier<String> text;
 
   private final Supplier<MasterKeys> keys;
+  private final PutCommand put;
 
   private volatile @Nullable Opened opened;
 
@@ -29,21 +30,23 @@ public final class SealedSecretSource implements SecretSource {
   private record Opened(String text, Map<String, SecretValue> secrets) {}
 
   public SealedSecretSource(SealedFile file, MasterKeys keys) {
-    this(file.location(), file::text, () -> keys);
+    this(file.location(), file::text, () -> keys, PutCommand.PLAIN);
   }
 
-  private SealedSecretSource(String location, Supplier<String> text, Supplier<MasterKeys> keys) {
+  private SealedSecretSource(
+      String location, Supplier<String> text, Supplier<MasterKeys> keys, PutCommand put) {
     this.location = location;
     this.text = text;
     this.keys = keys;
+    this.put = put;
   }
 
   /** The source of a location. Rotating secrets follow the changes of a {@code file:}. */
-  public static SealedSecretSource at(String location, Supplier<MasterKeys> keys) {
+  public static SealedSecretSource at(String location, Supplier<MasterKeys> keys, PutCommand put) {
     SealedLocation file = new SealedLocation(location);
     Supplier<String> text = file::read;
     return new SealedSecretSource(
-        location, file.isFile() ? text : SingletonSupplier.of(text)::obtain, keys);
+        location, file.isFile() ? text : SingletonSupplier.of(text)::obtain, keys, put);
   }
 
   @Override
@@ -90,18 +93,13 @@ public final class SealedSecretSource implements SecretSource {
 
   @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
-    return Optional.of(
-        Shell.command(
-            "Seal it, with the --profiles of this environment: `latchkey secret put %s %s`.",
-            path, field));
+    return Optional.of("Seal it: `%s`.".formatted(put.line(path, field)));
   }
 
   @Override
   public Optional<String> howToGenerate(String path, String field) {
     return Optional.of(
-        Shell.command(
-            "Seal a random value, with the --profiles of this environment: `openssl rand -hex 32 | latchkey secret put %s %s`.",
-            path, field));
+        "Seal a random value: `openssl rand -hex 32 | %s`.".formatted(put.line(path, field)));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.SecretSourceContract;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ class SealedSecretSourceTests extends SecretSourceContract {
     MasterKey key = MasterKey.generate();
     file = directory.resolve("my prod.sealed");
     SealedFileWriter.create(file, key);
-    source = SealedSecretSource.at("file:" + file, () -> MasterKeys.of(key));
+    source = SealedSecretSource.at("file:" + file, () -> MasterKeys.of(key), PutCommand.PLAIN);
   }
 
   @Override

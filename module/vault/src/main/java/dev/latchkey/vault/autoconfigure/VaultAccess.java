@@ -12,6 +12,7 @@ import dev.latchkey.store.Connection;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies;
 import dev.latchkey.store.internal.ChecksPolicy;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -87,7 +88,9 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
   }
 
   SecretSource secrets(String requiredBy) {
-    VaultSecretSource source = new VaultSecretSource(connection(requiredBy));
+    VaultSecretSource source =
+        new VaultSecretSource(
+            connection(requiredBy), PutCommand.of(context.environment()).inVault());
     secrets = source;
     return source;
   }

@@ -2,6 +2,8 @@ package dev.latchkey.vault.internal.secret;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -13,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which paths hold secrets, in which mount, and how an operator writes to them. */
-record SecretPaths(VaultConnection connection, Mounts mounts) {
+record SecretPaths(VaultConnection connection, Mounts mounts, PutCommand put) {
 
   /** The mounts of Vault itself, which hold tokens, policies and entities, not secrets. */
   private static final Set<String> VAULTS_OWN = Set.of("auth", "cubbyhole", "identity", "sys");
@@ -91,7 +93,7 @@ record SecretPaths(VaultConnection connection, Mounts mounts) {
     return mount.isVersionedKeyValue() && withoutData(mount, path).isEmpty();
   }
 
-  Optional<String> howToWrite(String path, String field, boolean isFirst) {
+  Optional<String> howToWrite(String path, String field) {
     Mount mount = mounts.of(path);
     if (!mount.isKeyValue()) {
       return Optional.of(
@@ -102,16 +104,17 @@ record SecretPaths(VaultConnection connection, Mounts mounts) {
     if (withoutData.isPresent()) {
       return withoutData;
     }
+    if (mount.isVersionedKeyValue()) {
+      return Optional.of(put.advice(path, field));
+    }
     return Optional.of(
-        "Write it: `%s`."
+        ("The engine at %s is KV version 1, where a write replaces the whole path, so all fields must"
+                + " be written together. Put '%s' and every other field of the path into one JSON file,"
+                + " and run `%s`.")
             .formatted(
-                connection
-                    .address()
-                    .command(
-                        isFirst ? "kv put" : "kv patch",
-                        "%s %s=...",
-                        path,
-                        PercentEncoding.encode(field))));
+                mount.path(),
+                Printable.name(field),
+                connection.address().command("kv put", "%s @fields.json", path)));
   }
 
   /**

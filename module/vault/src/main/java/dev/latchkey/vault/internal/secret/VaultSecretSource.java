@@ -6,6 +6,7 @@ import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretSource.News;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.kv.GoneVersionException;
@@ -40,8 +41,15 @@ public final class VaultSecretSource implements SecretSource {
   private final MetadataChecks checks;
 
   public VaultSecretSource(VaultConnection connection) {
+    this(connection, PutCommand.PLAIN);
+  }
+
+  /**
+   * @param put is advised for a missing field
+   */
+  public VaultSecretSource(VaultConnection connection, PutCommand put) {
     this.connection = connection;
-    this.paths = new SecretPaths(connection, new Mounts(connection));
+    this.paths = new SecretPaths(connection, new Mounts(connection), put);
     this.leases = new VaultLeases(connection);
     this.reader = new EngineReader(connection, leases, used);
     this.checks = new MetadataChecks(connection, used);
@@ -163,6 +171,6 @@ public final class VaultSecretSource implements SecretSource {
 
   @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
-    return paths.howToWrite(path, field, isFirst);
+    return paths.howToWrite(path, field);
   }
 }

@@ -92,7 +92,7 @@ final class RotatingSecretIntegrationTests {
         mount + "/nothing",
         server.rootToken(),
         "%s has no secret at %s/nothing".formatted(vault, mount),
-        "`vault kv put %s/nothing name=...`".formatted(mount));
+        "`latchkey secret put %s/nothing name`".formatted(mount));
     fails(
         mount + "/denied",
         server.token(

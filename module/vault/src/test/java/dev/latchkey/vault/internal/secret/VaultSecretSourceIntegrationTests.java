@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
@@ -150,7 +151,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
             "path \"%s/data/an app/ü@%%\" { capabilities = [\"create\", \"read\", \"update\"] }"
                 .formatted(mount));
     assertThat(source.howToWrite(reference.path(), "x", true))
-        .contains("Write it: `vault kv put '%s/an app/ü@%%' x=...`.".formatted(mount));
+        .contains("Write it: `latchkey secret put %s x`.".formatted(reference.path()));
   }
 
   @Test
@@ -160,11 +161,13 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String transit = server.mountTransit();
 
     assertThat(source.howToWrite(versioned + "/db", "x", true))
-        .contains("Write it: `vault kv put %s/db x=...`.".formatted(versioned));
+        .contains("Write it: `latchkey secret put %s/db x`.".formatted(versioned));
     assertThat(source.howToWrite(versioned + "/data/db", "x", true))
         .contains("Leave 'data/' out of the path: %s/db.".formatted(versioned));
     assertThat(source.howToWrite(unversioned + "/data/db", "x", false))
-        .contains("Write it: `vault kv patch %s/data/db x=...`.".formatted(unversioned));
+        .get(STRING)
+        .contains("all fields must be written together")
+        .endsWith("`vault kv put %s/data/db @fields.json`.".formatted(unversioned));
     assertThat(source.howToWrite(transit + "/keys/x", "y", false))
         .contains(
             "The engine at %s is of type 'transit' and defines its own paths and fields: correct the path or"
