@@ -80,6 +80,36 @@ record Attempt(
     return resolver.apply(generation);
   }
 
+  boolean hasCall(String name) {
+    return calls.stream().anyMatch(it -> it.name().equals(name));
+  }
+
+  boolean hasSession() {
+    return calls.stream()
+        .flatMap(it -> it.arguments().stream())
+        .anyMatch(ClientSession.class::isInstance);
+  }
+
+  /** Returns this attempt for a stream that knows its position, so that it is safe to repeat. */
+  Attempt ofStream(Function<Generation, Object> resumed) {
+    return new Attempt(
+        generations, generation, resumed, List.of(), retries, completed, mayFallBack);
+  }
+
+  /**
+   * Returns the attempt with which a stream continues after it has lost its client or its user.
+   * Empty if the stream must fail. A stream that has worked gets new retries with each rotation.
+   */
+  Optional<Attempt> afterInterruption(Throwable failure) {
+    boolean isRejected = isRejection(failure);
+    Optional<Attempt> retry = isRejected ? afterRejection(failure) : Optional.empty();
+    boolean mayMove =
+        isRejected ? generation.completed() != completed : !generations.isOpen(generation);
+    return retry.isEmpty() && mayMove && generation != generations.latest()
+        ? Optional.of(first(generations, resolver, calls, null))
+        : retry;
+  }
+
   /** Waits until the secret has been read again. Empty if the operation must fail. */
   Optional<Attempt> afterRejection(Throwable failure) {
     boolean mayHaveBegun =

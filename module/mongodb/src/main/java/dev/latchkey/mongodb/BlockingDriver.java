@@ -11,6 +11,7 @@ import com.mongodb.client.MongoIterable;
 import com.mongodb.client.internal.MongoClientImpl;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +53,28 @@ final class BlockingDriver implements Driver<MongoClient> {
     switch (call.name()) {
       case "forEach" -> drain(facade, (Consumer<Object>) call.argument());
       case "into" -> drain(facade, ((Collection<Object>) call.argument())::add);
+      case "iterator", "cursor" -> {
+        return open(call, first.get());
+      }
       default -> {
         return repeat(call, first.get());
       }
     }
     return call.argument();
+  }
+
+  /** The cursor of {@code map} hides the position of its stream. */
+  private static @Nullable Object open(Call call, Attempt attempt) {
+    if (attempt.hasCall("map")) {
+      return repeat(call, attempt);
+    }
+    Optional<ChangeStream> stream = ChangeStream.of(attempt);
+    if (stream.isPresent()) {
+      return new ChangeStreamCursor<>(attempt, stream.get()).start();
+    }
+    return TailableCursor.isOpenedBy(attempt)
+        ? new TailableCursor<>(attempt).start()
+        : repeat(call, attempt);
   }
 
   private static void drain(Object iterable, Consumer<Object> action) {

@@ -78,6 +78,10 @@ final class Generations {
         .flatMap(login -> open.stream().filter(each -> each.login().equals(login)).findFirst());
   }
 
+  boolean isOpen(Generation generation) {
+    return open.contains(generation);
+  }
+
   Generation of(ClientSession session) {
     for (Generation each : open) {
       if (each.client() == session.getOriginator()) {

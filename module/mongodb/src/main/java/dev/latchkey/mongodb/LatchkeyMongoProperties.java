@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param usernameField Field of the secret that holds the username. If the secret has no such
  *     field, the username is spring.mongodb.username.
  * @param passwordField Field of the secret that holds the password.
- * @param drain How long transactions, cursors and change streams may continue after the credentials
- *     rotate. For leased credentials, this time is limited to a third of their maximum lifetime.
+ * @param drain How long transactions and cursors may continue after the credentials rotate. For
+ *     leased credentials, this time is limited to a third of their maximum lifetime.
  */
 @ConfigurationProperties(LatchkeyMongoProperties.PREFIX)
 record LatchkeyMongoProperties(

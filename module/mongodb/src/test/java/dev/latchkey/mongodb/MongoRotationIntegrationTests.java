@@ -9,7 +9,6 @@ import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.FindIterable;
-import com.mongodb.client.MongoChangeStreamCursor;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
@@ -25,12 +24,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -258,41 +253,18 @@ final class MongoRotationIntegrationTests {
   }
 
   @Test
-  void failsSessionsAndChangeStreamsAfterTheDrainAndLetsThemResume() {
+  void failsSessionsAfterTheDrain() {
     try (Shop shop = new Shop("latchkey.mongodb.drain=0s");
         ClientSession session = shop.bean(MongoClient.class).startSession()) {
       MongoCollection<Document> items = shop.blocking().getCollection(shop.collection);
-      MongoChangeStreamCursor<?> changes = items.watch().cursor();
-      CompletableFuture<?> events = new CompletableFuture<>();
-      AtomicBoolean watching = new AtomicBoolean();
-      shop.reactive()
-          .changeStream(Document.class)
-          .watchCollection(shop.collection)
-          .listen()
-          .subscribe(each -> watching.set(true), events::completeExceptionally);
-      await()
-          .atMost(TIMEOUT)
-          .pollInSameThread()
-          .until(
-              () -> {
-                shop.increment();
-                changes.next();
-                return watching.get();
-              });
-      BsonDocument token = changes.getResumeToken();
+      shop.increment();
 
       String before = shop.rotate();
       await().atMost(TIMEOUT).until(() -> server.connections(before) == 0);
-      shop.increment();
 
       assertThatThrownBy(() -> items.countDocuments(session))
           .isInstanceOf(LatchkeyException.class)
           .hasMessageContaining("closed after a rotation");
-      assertThatThrownBy(changes::next)
-          .isInstanceOfAny(IllegalStateException.class, MongoException.class);
-      await().atMost(TIMEOUT).until(events::isCompletedExceptionally);
-      assertThat(items.watch().resumeAfter(token).first().getUpdateDescription().getUpdatedFields())
-          .containsEntry(Shop.COUNT, new BsonInt32(shop.count()));
     }
   }
 

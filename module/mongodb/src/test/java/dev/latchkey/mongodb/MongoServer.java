@@ -129,6 +129,12 @@ final class MongoServer {
         .size();
   }
 
+  /** Whether a cursor waits for further documents of a collection. */
+  boolean isAwaited(String collection) {
+    Document waiting = new Document("currentOp", 1).append("command.collection", collection);
+    return !run(waiting).getList("inprog", Document.class).isEmpty();
+  }
+
   private Document run(Document command) {
     return admin.getDatabase("admin").runCommand(command);
   }
