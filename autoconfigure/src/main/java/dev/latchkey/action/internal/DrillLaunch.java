@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.springframework.boot.bootstrap.BootstrapRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -54,29 +53,20 @@ record DrillLaunch(Drill drill, ActionProcess process) {
   }
 
   void prepare(ConfigurableApplicationContext context) {
+    List<String> replaced = drill.overrideVariables(context.getEnvironment());
     requireChosenDatabases(context);
     // not through the log, which the application may filter or send to a file
-    drill
-        .overrideVariables(context.getEnvironment())
-        .forEach(it -> System.err.println(Printable.text(it)));
+    replaced.forEach(it -> System.err.println(Printable.text(it)));
     drill.join(context);
     // annotations and imported secrets add properties later
     context.addBeanFactoryPostProcessor(beans -> requireChosenDatabases(context));
   }
 
   private void requireChosenDatabases(ConfigurableApplicationContext context) {
-    List<String> configured = DrillDatabases.configuredIn(context.getEnvironment());
-    if (!configured.isEmpty()) {
+    LatchkeyException refusal = DrillDatabases.refusalIn(context.getEnvironment()).orElse(null);
+    if (refusal != null) {
       throw process.exit(
-          Report.error(
-              ExitCode.INVALID,
-              "The application's configuration sets %s, so the drill could reach production's database"
-                  .formatted(String.join(", ", configured)),
-              "Restore a copy of the database, and add %s. If Vault normally leases the login, also add --latchkey.datasource.secret=false, and set the variables SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD."
-                  .formatted(
-                      configured.stream()
-                          .map("--%s=COPY"::formatted)
-                          .collect(Collectors.joining(" ")))));
+          Report.error(ExitCode.INVALID, String.valueOf(refusal.getMessage()), refusal.action()));
     }
   }
 

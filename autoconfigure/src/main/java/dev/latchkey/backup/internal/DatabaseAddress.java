@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The parts of a JDBC URL that select a database. Two URLs with equal addresses reach the same
  * database. Other spellings, such as an alias of the host, count as another database.
  */
-record DatabaseAddress(String location, Set<String> parameters) {
+public record DatabaseAddress(String location, Set<String> parameters) {
 
   private static final Pattern SERVER =
       Pattern.compile("jdbc:(?:[\\w-]+:)*([\\w-]+)://(?:[^/]*@)?([^/]*?)(:\\d+)?(/.*|)");
@@ -23,6 +23,13 @@ record DatabaseAddress(String location, Set<String> parameters) {
   private static final Pattern SELECTING =
       Pattern.compile(
           "(?i)(pg)?(host|port(number)?|dbname|(database|server|service|\\w*instance)(name)?|\\w*socket(path|factoryarg)?|tns_admin)=");
+
+  private static final Pattern IN_MEMORY = Pattern.compile("(jdbc|r2dbc):[\\w:]*:mem(ory)?\\b");
+
+  /** Returns whether a URL names a database that vanishes with the process. */
+  public static boolean isInMemory(String url) {
+    return IN_MEMORY.matcher(url).lookingAt();
+  }
 
   static DatabaseAddress of(String url) {
     String[] parts = url.strip().split("[?;&]", -1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class DrillVariablesTests {
   private static final String PRODUCTION = "jdbc:postgresql://prod/shop?password=c4nary";
   private static final String OPTION = "--spring.datasource.url=" + COPY;
 
-  private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
+  private ConfigurableEnvironment environment = new AbstractEnvironment() {};
 
   @ParameterizedTest
   @CsvSource({
@@ -46,7 +47,7 @@ class DrillVariablesTests {
         .contains("--spring.datasource.url instead of the variable " + variable);
     assertThat(bound(property)).isEqualTo(COPY);
     assertThat(environment.getProperty(variable)).isEqualTo(COPY);
-    assertThat(DrillDatabases.configuredIn(environment)).isEmpty();
+    assertThat(lackedOptions()).isEmpty();
   }
 
   @ParameterizedTest
@@ -64,9 +65,9 @@ class DrillVariablesTests {
   })
   void keepsAVariableOnlyIfItNamesTheSameDatabase(String option, String variable, boolean isKept) {
     assertThat(override(Map.of("SPRING_FLYWAY_URL", variable), "--spring.datasource.url=" + option))
-        .singleElement()
-        .asString()
-        .contains(isKept ? "must name a copy" : "instead of");
+        .hasSize(isKept ? 0 : 1)
+        .allMatch(it -> it.contains("instead of"));
+    assertThat(lackedOptions()).isEmpty();
     assertThat(bound("spring.flyway.url")).isEqualTo(isKept ? variable : option);
   }
 
@@ -88,7 +89,7 @@ class DrillVariablesTests {
   }
 
   @Test
-  void namesTheVariablesOfOtherPoolsUnlessAnOptionHidesThem() {
+  void refusesTheVariablesOfOtherPoolsUnlessAnOptionHidesThem() {
     Map<String, Object> variables =
         Map.of(
             "APP_REPORTS_JDBC_URL",
@@ -105,9 +106,11 @@ class DrillVariablesTests {
             "");
 
     assertThat(override(variables, OPTION, "--app.audit.jdbc-url=" + COPY))
-        .map(it -> it.replaceFirst("The variable (\\w+) must name a copy.*", "$1"))
-        .containsExactly("APP_REPORTS_JDBC_URL", "SPRING_MONGODB_URI", "SPRING_R2DBC_URL");
-    assertThat(bound("app.reports.jdbc-url")).isEqualTo(PRODUCTION);
+        .singleElement()
+        .asString()
+        .contains("--app.audit.jdbc-url instead of the variable APP_AUDIT_JDBC_URL");
+    assertThat(lackedOptions())
+        .containsExactly("app.reports.jdbc.url", "spring.mongodb.uri", "spring.r2dbc.url");
     assertThat(environment.containsProperty("spring.liquibase.url")).isFalse();
   }
 
@@ -119,12 +122,70 @@ class DrillVariablesTests {
     "SPRING_DATASOURCE_JNDINAME, java:comp/env/shop, 1",
     "APP_REPORTS_JDBCURL, ${vault@secret/shop#reports-url}, 1",
     "SPRING_DATASOURCE_USERNAME, shop, 0",
+    "MONGODB_SERVICE_HOST, 10.0.0.1, 0",
+    "SPRING_FLYWAY_PLACEHOLDERS_MAIL_HOST, mail, 0",
+    "SPRING_DATASOURCE_HIKARI_DATASOURCEPROPERTIES_TRUSTSTOREURL, file:/trust.p12, 0",
     "APP_PAYMENTS_URL, https://pay.example.org, 0"
   })
-  void namesAnAddressThatIsASecretOrHasParts(String variable, String value, int notes) {
-    assertThat(override(Map.of(variable, value), OPTION))
-        .hasSize(notes)
-        .allMatch(it -> it.contains(variable + " must name a copy"));
+  void refusesAnAddressThatIsASecretOrHasParts(String variable, String value, int options) {
+    override(Map.of(variable, value), OPTION);
+
+    assertThat(lackedOptions()).hasSize(options);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SPRING_DATASOURCE_URL, '', spring.datasource.url",
+    "SPRING_DATASOURCE_HIKARI_JDBC_URL, '', spring.datasource.hikari.jdbc-url",
+    "APP_REPORTS_JDBC_URL, '', app.reports.jdbc-url",
+    "DATABASE_URL, ${DATABASE_URL}, spring.datasource.url",
+    "DATABASE_URL, ${DATABASE_URL:jdbc:h2:mem:shop}, spring.datasource.url",
+    "REPORTS, ${REPORTS}, app.reports.url"
+  })
+  void reachesOnlyTheCopyWithTheOptionThatTheRefusalNames(
+      String variable, String configured, String property) {
+    Map<String, Object> variables = Map.of(variable, PRODUCTION);
+    Map<String, Object> configuration =
+        configured.isEmpty() ? Map.of() : Map.of(property, configured);
+    override(variables, configuration);
+    List<String> lacked = lackedOptions();
+    assertThat(lacked).hasSize(1);
+    environment = new AbstractEnvironment() {};
+
+    override(variables, configuration, "--%s=%s".formatted(lacked.get(0), COPY));
+
+    assertThat(lackedOptions()).isEmpty();
+    assertThat(List.of(bound(property), environment.getProperty(variable))).containsOnly(COPY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COPY_URL, ${COPY_URL}, ''",
+    "COPY_URL, " + COPY + ", ''",
+    "COPY_URL, ${COPY_URL}_restored, _restored",
+    "SPRING_DATASOURCE_URL, ${SPRING_DATASOURCE_URL}, ''",
+    "SPRING_DATASOURCE_URL, ${SPRING_DATASOURCE_URL}_restored, _restored"
+  })
+  void acceptsAVariableThatAnOptionNamesOrRepeats(String variable, String option, String suffix) {
+    assertThat(
+            override(
+                Map.of(variable, COPY),
+                Map.of("spring.flyway.url", "${spring.datasource.url}"),
+                "--spring.datasource.url=" + option))
+        .isEmpty();
+
+    assertThat(lackedOptions()).isEmpty();
+    assertThat(bound("spring.flyway.url")).isEqualTo(COPY + suffix);
+  }
+
+  @Test
+  void refusesTheMainPoolWhenOnlyAnotherPoolHasAnOption() {
+    override(
+        Map.of("SPRING_DATASOURCE_URL", PRODUCTION),
+        Map.of("spring.flyway.url", "${spring.datasource.url}"),
+        "--app.reports.url=jdbc:postgresql://copy/reports");
+
+    assertThat(lackedOptions()).containsExactly("spring.datasource.url");
   }
 
   @Test
@@ -150,12 +211,11 @@ class DrillVariablesTests {
         .hasSize(isReplaced ? 1 : 0)
         .allMatch(it -> it.contains("instead of the property spring.flyway.url (from DB_HOST)"));
     assertThat(bound("spring.flyway.url").equals(COPY)).isEqualTo(isReplaced);
-    assertThat(DrillDatabases.configuredIn(environment))
-        .isEqualTo(isReplaced ? List.of() : List.of("spring.flyway.url"));
+    assertThat(lackedOptions()).isEqualTo(isReplaced ? List.of() : List.of("spring.flyway.url"));
   }
 
   @Test
-  void namesEachVariableThatCompletesAConfiguredAddressOnce() {
+  void refusesEachConfiguredAddressThatAVariableCompletes() {
     Map<String, Object> configuration =
         Map.of(
             "spring.mongodb.uri", "mongodb://${EVENTS_HOST}/shop",
@@ -163,10 +223,18 @@ class DrillVariablesTests {
             "spring.flyway.url", "${spring.datasource.url}",
             "app.payments.url", "https://${EVENTS_HOST}");
 
-    assertThat(
-            override(Map.of("EVENTS_HOST", "prod", "REPORTS", PRODUCTION), configuration, OPTION))
-        .map(it -> it.replaceFirst("The (.*) must name a copy.*", "$1"))
-        .containsExactly("property spring.mongodb.uri (from EVENTS_HOST)", "variable REPORTS");
+    override(Map.of("EVENTS_HOST", "prod", "REPORTS", PRODUCTION), configuration, OPTION);
+
+    assertThat(lackedOptions()).containsExactly("app.reports.jdbc-url", "spring.mongodb.uri");
+  }
+
+  /** The properties for which the refusal asks for an option. */
+  private List<String> lackedOptions() {
+    return DrillDatabases.refusalIn(environment).stream()
+        .peek(it -> assertThat(it.getMessage() + it.action()).doesNotContain("c4nary"))
+        .flatMap(it -> Pattern.compile("--(\\S+)=COPY").matcher(it.action()).results())
+        .map(it -> it.group(1))
+        .toList();
   }
 
   private List<String> override(Map<String, Object> variables, String... options) {

@@ -69,8 +69,7 @@ class DrillVariablesIntegrationTests {
 
     assertThat(drill(variables, "--spring.datasource.url=" + copy).exitingWith(4))
         .contains("All encrypted columns are empty", "Database: " + shop.user)
-        .contains(variables.keySet().stream().map("instead of the variable "::concat).toList())
-        .doesNotContain("must name a copy");
+        .contains(variables.keySet().stream().map("instead of the variable "::concat).toList());
     assertThat(List.of(shop.url, copy)).filteredOn(this::isMigrated).containsExactly(copy);
     assertThat(drill(variables, "--spring.datasource.url=" + copy + "_absent").exitingWith(1))
         .contains("does not exist on its server", "keep your other backup files")
@@ -78,18 +77,19 @@ class DrillVariablesIntegrationTests {
   }
 
   @Test
-  void passesWithVariablesAloneAndNamesThemBeforeItConnects(CapturedOutput log) {
-    String note = "The variable SPRING_DATASOURCE_URL must name a copy";
+  void takesTheAddressOnlyFromAnOptionAndOtherwiseDoesNotConnect(CapturedOutput log) {
     int logged = log.getAll().length();
 
+    assertThat(drill(Map.of("SPRING_DATASOURCE_URL", shop.url)).exitingWith(2))
+        .contains("variable SPRING_DATASOURCE_URL", "add --spring.datasource.url=COPY.");
+    assertThat(log.getAll().substring(logged)).doesNotContain("HikariPool", "flyway");
+    assertThat(List.of(shop.url, copy)).noneMatch(this::isMigrated);
+
     assertThat(
-            drill(Map.of("SPRING_DATASOURCE_URL", shop.url, "SPRING_FLYWAY_URL", copy))
+            drill(Map.of("COPY_URL", shop.url), "--spring.datasource.url=${COPY_URL}")
                 .exitingWith(0))
-        .contains("Note: " + note, "SPRING_FLYWAY_URL must name a copy");
-    String startup = log.getAll().substring(logged);
-    assertThat(startup).containsSubsequence(note, "HikariPool");
-    assertThat(startup.substring(0, startup.indexOf(note))).doesNotContain("HikariPool", "flyway");
-    assertThat(List.of(shop.url, copy)).filteredOn(this::isMigrated).containsExactly(copy);
+        .doesNotContain("Note: ");
+    assertThat(List.of(shop.url, copy)).filteredOn(this::isMigrated).containsExactly(shop.url);
   }
 
   private boolean isMigrated(String url) {
