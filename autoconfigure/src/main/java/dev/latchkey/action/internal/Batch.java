@@ -59,6 +59,9 @@ final class Batch {
 
   private static final String STILL_ACTIVE = "compromised-key-active";
 
+  private static final Set<KeyAction> NEED_EVERY_KEYSET =
+      Set.of(KeyAction.COMPROMISE, KeyAction.DESTROY);
+
   private final ActionRequest request;
   private final ConfigurableApplicationContext context;
   private final RotationOperations operations;
@@ -136,15 +139,17 @@ final class Batch {
   }
 
   /**
-   * Ends the report with the keysets that this process cannot change. They leave a compromise
-   * unfinished.
+   * Ends the report with the keysets that this process cannot change. They leave a compromise or a
+   * destruction unfinished.
    */
   void noteOtherKeysets() {
     OtherKeysets others = OtherKeysets.in(context);
     List<String> lines = new ArrayList<>(others.lines(request.action()));
+    if (!others.ids().isEmpty() && NEED_EVERY_KEYSET.contains(request.keyAction())) {
+      codes.add(ExitCode.ATTENTION);
+    }
     if (request.keyAction() == KeyAction.COMPROMISE) {
       if (!others.ids().isEmpty()) {
-        codes.add(ExitCode.ATTENTION);
         lines.add(
             "With another profile, name each keyset with %s.".formatted(Option.KEYSET.example()));
       }

@@ -2,6 +2,7 @@ package dev.latchkey.backup.internal;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.LostKeys;
@@ -107,7 +108,10 @@ public final class BackupWriter {
                         "Create a key pair with `latchkey backup keygen`, and set the property to the public key, such as classpath:backup-key.json."));
     Instant now =
         context.getBean(ApplicationTime.class).clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    List<Backup.Keyset> keysets = keysets();
+    List<Backup.Keyset> keysets = ownedKeysets();
+    OtherKeysets others = OtherKeysets.in(context);
+    others.ids().forEach(id -> otherKeyset(id).ifPresent(keysets::add));
+    noteReadKeysets(keysets);
     readSecrets();
     Backup backup =
         new Backup(
@@ -125,11 +129,10 @@ public final class BackupWriter {
     for (Backup.Keyset each : backup.keysets()) {
       BackupRecord record = BackupRecord.of(each.keys().metadata(), now, recipient.id());
       attempt(
+          each.id(),
           "The backup of %s is not recorded".formatted(each.id().name()),
           () -> record.save(backend().keysets(), each.id()));
     }
-    OtherKeysets others = OtherKeysets.in(context);
-    leftOut.addAll(others.leftOut("backup"));
     return new Written(
         file.toString(),
         BackupSummary.of(backup, digest, recipient.id(), leftOut),
@@ -155,16 +158,39 @@ public final class BackupWriter {
     }
   }
 
-  private List<Backup.Keyset> keysets() {
+  private List<Backup.Keyset> ownedKeysets() {
     List<Backup.Keyset> keysets = new ArrayList<>();
-    for (KeysetStatus each : context.getBean(RotationService.class).keysets().values()) {
+    for (KeysetStatus each : rotation().keysets().values()) {
       if (each.access().owns()) {
         keysets.add(keyset(each.id()));
-      } else {
-        leftOut.add("keyset %s (its owner backs it up)".formatted(each.id()));
       }
     }
     return keysets;
+  }
+
+  /** Reads a further keyset of the owner, such as a worker's, or notes why the file lacks it. */
+  private Optional<Backup.Keyset> otherKeyset(KeysetId id) {
+    // a file has one keyset of each name, and a recovery requires the configured owner
+    if (ConfiguredPolicies.owner(id.name(), context.getEnvironment())
+        .filter(owner -> !owner.equals(id.owner()))
+        .isPresent()) {
+      leftOut.add(OtherKeysets.leftOut(id, "backup"));
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(keyset(id));
+    } catch (LatchkeyException ex) {
+      leftOut.add(OtherKeysets.leftOut(id, "backup"));
+      failed(id, "The file lacks keyset " + id.name(), ex);
+      return Optional.empty();
+    }
+  }
+
+  private void noteReadKeysets(List<Backup.Keyset> saved) {
+    rotation().keysets().values().stream()
+        .map(KeysetStatus::id)
+        .filter(id -> saved.stream().noneMatch(it -> it.id().equals(id)))
+        .forEach(id -> leftOut.add("keyset %s (its owner backs it up)".formatted(id)));
   }
 
   private Backup.Keyset keyset(KeysetId id) {
@@ -181,9 +207,11 @@ public final class BackupWriter {
     List<KeyMetadata> receipts = new ArrayList<>();
     Map<String, ReferenceNames.Kind> data = new HashMap<>();
     attempt(
+        id,
         "The file lacks the receipts of " + id.name(),
         () -> receipts.addAll(DestructionReceipts.nextTo(store).load(id)));
     attempt(
+        id,
         "The file lacks the names of the data of " + id.name(),
         () -> data.putAll(new ReferenceNames(store).load(id).data()));
     if (!keys.remoteKeys().isEmpty()) {
@@ -242,16 +270,29 @@ public final class BackupWriter {
   }
 
   /** The keys are worth saving, even if another part fails. */
-  private void attempt(String otherwise, Runnable part) {
+  private void attempt(KeysetId keyset, String otherwise, Runnable part) {
     try {
       part.run();
     } catch (LatchkeyException ex) {
-      failed(otherwise, ex);
+      failed(keyset, otherwise, ex);
+    }
+  }
+
+  /** The job need not be allowed to access a keyset that its profiles do not own. */
+  private void failed(KeysetId keyset, String effect, LatchkeyException cause) {
+    if (rotation().owned(keyset.name()).isPresent() || cause instanceof StoreUnavailableException) {
+      failed(effect, cause);
+    } else {
+      logger.warn("{}: {}", effect, cause.getMessage());
     }
   }
 
   private void failed(String effect, LatchkeyException cause) {
     attention.add("%s: %s. %s".formatted(effect, cause.getMessage(), cause.action()));
+  }
+
+  private RotationService rotation() {
+    return context.getBean(RotationService.class);
   }
 
   /** Opens the store on first need: an application may have neither keysets nor a store. */

@@ -110,12 +110,12 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
 
   /** Names each keyset, and says how to include it in an action. */
   public List<String> leftOut(String action) {
-    return ids.stream()
-        .map(
-            id ->
-                "keyset %s (the store has it, but the active profiles do not own it: run '%s' with its profile too. %s)"
-                    .formatted(id.name(), action, IF_UNUSED))
-        .toList();
+    return ids.stream().map(id -> leftOut(id, action)).toList();
+  }
+
+  static String leftOut(KeysetId id, String action) {
+    return "keyset %s (the store has it, but the active profiles do not own it: run '%s' with its profile too. %s)"
+        .formatted(id.name(), action, IF_UNUSED);
   }
 
   /** Says that there may be further keysets; empty if the store has listed all. */

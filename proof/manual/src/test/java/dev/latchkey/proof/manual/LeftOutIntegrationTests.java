@@ -4,6 +4,7 @@ import static dev.latchkey.proof.manual.ShopWithBackups.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.crypto.tink.Aead;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,8 +55,8 @@ class LeftOutIntegrationTests {
       assertThat(shop.backUp(worker).text()).doesNotContain("Left out: keyset", "Not checked");
     }
     assertThat(shop.act("backup", "--latchkey.output=" + shop.home).exitingWith(0))
-        .containsOnlyOnce("Left out: keyset")
-        .contains("keyset jobs");
+        .contains("Keys of jobs: ")
+        .doesNotContain("Left out: keyset");
     Path keys = shop.home.resolve("master.key");
     String next = MasterKey.generate().text();
     Files.writeString(keys, next + "\n" + Files.readString(keys));
@@ -67,6 +69,35 @@ class LeftOutIntegrationTests {
     assertThat(shop.act("status").exitingWith(0)).contains("remove the old key");
     Files.writeString(keys, next);
     shop.start(WORKER).close();
+  }
+
+  @Test
+  void recoversTheKeysetOfAWorkerFromTheApplicationsBackup() throws Exception {
+    byte[] ciphertext;
+    try (ConfigurableApplicationContext worker = shop.start(WORKER)) {
+      ciphertext = worker.getBean("jobsAead", Aead.class).encrypt(new byte[] {1}, null);
+    }
+    Written file = deployAndBackUp();
+    shop.sql.update("delete from latchkey_keysets where name like 'shop/%'");
+
+    shop.recover(file, "--apply").exitingWith(0);
+
+    try (ConfigurableApplicationContext worker = shop.start(WORKER)) {
+      assertThat(worker.getBean("jobsAead", Aead.class).decrypt(ciphertext, null))
+          .containsExactly(1);
+    }
+  }
+
+  @Test
+  void asksForAttentionOnlyWhileADestructionLeavesAKeysetOut() {
+    shop.start(WORKER).close();
+    String all = "--latchkey.all-keysets=true";
+    String compromised = "--latchkey.key=compromised";
+
+    assertThat(shop.act("destroy", all, compromised).exitingWith(4))
+        .contains("Left out: keyset jobs");
+    assertThat(shop.act("destroy", all, compromised, WORKER).exitingWith(0))
+        .doesNotContain("Left out");
   }
 
   @Test
@@ -87,8 +118,9 @@ class LeftOutIntegrationTests {
 
   @Test
   @Tag("thorough")
-  void namesNewerKeysetsIfTheFileHasNone() throws IOException {
+  void namesKeysetsThatDoNotOpenIfTheFileHasNone() throws IOException {
     deployAndBackUp();
+    shop.sql.update("update latchkey_keysets set document = 'x' where name ~ '^shop/[a-z-]+$'");
     shop.sources.set(0, OnlySecrets.class);
     shop.properties.keySet().removeIf(it -> it.toString().startsWith("latchkey.keysets"));
     shop.configure();
@@ -152,18 +184,48 @@ class LeftOutIntegrationTests {
   }
 
   @Test
+  void leavesOutADeniedKeysetOfAWorkerWithoutFailing() throws IOException {
+    try (BaoServer vault = BaoServer.start()) {
+      startWorkerOn(vault);
+      String all = "path \"secret/data/*\" { capabilities = [\"create\", \"read\", \"update\"] }";
+      String jobs = "path \"secret/data/latchkey/shop/jobs*\" { capabilities = [\"%s\"] }";
+      String polls = DocumentChanges.listing("secret", "latchkey", "shop").toString();
+      Function<String, String> backUp =
+          capability ->
+              shop.act(
+                      "backup",
+                      "--latchkey.output=" + shop.home,
+                      "--latchkey.vault.token="
+                          + vault.token(
+                              vault.policy(
+                                  String.join("\n", all, jobs.formatted(capability), polls))))
+                  .exitingWith(0);
+
+      assertThat(backUp.apply("deny"))
+          .contains("Left out: keyset jobs", "Keys of tokens")
+          .doesNotContain("Keys of jobs");
+      assertThat(backUp.apply("read")).contains("Keys of jobs").doesNotContain("Left out: keyset");
+    }
+  }
+
+  private void startWorkerOn(BaoServer vault) throws IOException {
+    shop.properties
+        .keySet()
+        .removeAll(List.of("latchkey.sealed-file", "latchkey.store.jdbc.initialize-schema"));
+    shop.configure(
+        "latchkey.owner=shop",
+        "latchkey.store.type=vault",
+        "latchkey.vault.uri=" + vault.uri(),
+        "latchkey.vault.token=" + vault.rootToken(),
+        "spring.datasource.password=" + ShopWithBackups.PASSWORD);
+    shop.start(WORKER).close();
+  }
+
+  @Test
   @Tag("thorough")
   void listsTheKeysetsInOpenBaoOnlyWithThePermissionOfPolls() throws IOException {
     try (BaoServer vault = BaoServer.start()) {
-      shop.properties
-          .keySet()
-          .removeAll(List.of("latchkey.sealed-file", "latchkey.store.jdbc.initialize-schema"));
-      shop.configure(
-          "latchkey.store.type=vault",
-          "latchkey.vault.uri=" + vault.uri(),
-          "latchkey.vault.token=" + vault.rootToken(),
-          "spring.datasource.password=" + ShopWithBackups.PASSWORD);
-      shop.start(WORKER).close();
+      startWorkerOn(vault);
       String data =
           vault.policy(
               "path \"secret/data/*\" { capabilities = [\"create\", \"read\", \"update\"] }");

@@ -141,7 +141,7 @@ class OffboardingIntegrationTests {
         .sql("insert into latchkey_keysets values ('shop-prod/of-worker', 1, 'x', now())")
         .update();
 
-    assertThat(shop.jar(commands(9, 2).get(1), 0).lines())
+    assertThat(shop.jar(commands(9, 2).get(1), 4).lines())
         .noneMatch(it -> it.startsWith("Next: Restart"))
         .last()
         .asString()

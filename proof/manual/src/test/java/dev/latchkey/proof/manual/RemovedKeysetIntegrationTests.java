@@ -196,10 +196,7 @@ class RemovedKeysetIntegrationTests {
     shop.properties.keySet().removeIf(it -> it.toString().contains(".cards"));
     shop.configure();
     assertThat(run(lines(5, "java", "cards").get(1)))
-        .contains(
-            "Left out: keyset cards ",
-            "Left out: keyset cards-index",
-            "destroy.md#remove-a-keyset");
+        .contains("Keys of cards: ", "Keys of cards-index: ");
     return backup;
   }
 
