@@ -47,6 +47,7 @@ final class ActionLaunch {
   private final RejectedCredentials rejected = new RejectedCredentials();
   private @Nullable Environment prepared;
   private @Nullable DrillLaunch drill;
+  private @Nullable UntouchedSchema schema;
 
   private ActionLaunch(SpringApplication application, Arguments arguments, ActionProcess process) {
     this.application = application;
@@ -111,6 +112,9 @@ final class ActionLaunch {
     application.setRegisterShutdownHook(false);
     if (drill != null) {
       drill.prepare(context);
+    }
+    if (arguments.leavesSchemaAlone()) {
+      schema = UntouchedSchema.protect(context);
     }
     SharedResources.protect(context);
     QuartzSchedules.protect(context);
@@ -199,9 +203,14 @@ final class ActionLaunch {
     }
     Report cause = FailureCause.of(failure); // its advice gives a drill production's addresses
     throw process.exit(
-        advised
-            .orElse(drill == null ? cause : DrillLaunch.withoutAdvice(cause))
+        withNote(advised.orElse(drill == null ? cause : DrillLaunch.withoutAdvice(cause)))
             .withHeading(profiles));
+  }
+
+  private Report withNote(Report report) {
+    return schema == null || arguments.printsDocument()
+        ? report
+        : schema.note().map(report::withNote).orElse(report);
   }
 
   /** A wrong profile is the usual reason why only an action fails. */
@@ -240,7 +249,7 @@ final class ActionLaunch {
         throw process.exit(
             process.hasEnded()
                 ? Report.interrupted(arguments)
-                : new Action(arguments, context, process).perform());
+                : withNote(new Action(arguments, context, process).perform()));
       }
       running = true;
     }

@@ -34,6 +34,10 @@ final class Arguments {
   private static final List<String> FOR_COMPROMISED_KEYS =
       List.of("schedule-destroy", "cancel-destroy", "destroy");
 
+  /** These actions write to the store, but leave each key as it is. */
+  private static final List<String> CHANGE_NO_KEY =
+      List.of("forget", "rewrap", ActionRequest.PAUSE);
+
   private static final List<Option> OF_DRILL = List.of(Option.BACKUP_FILE, Option.PRIVATE_KEY);
 
   private final Map<Option, String> options = new EnumMap<>(Option.class);
@@ -292,7 +296,24 @@ final class Arguments {
         : Purpose.INSPECTION;
   }
 
+  /** Returns whether the action changes no key and no row, and so needs no migration. */
+  boolean leavesSchemaAlone() {
+    return !isDrill()
+        && (purpose() == Purpose.INSPECTION
+            || CHANGE_NO_KEY.contains(action())
+            || options.containsKey(Option.SECRET)
+            || options.containsKey(Option.CERTIFICATE));
+  }
+
+  /** Returns whether the result is a text for another program, to which no note may be added. */
+  boolean printsDocument() {
+    return List.of(Option.PUBLIC_KEYS, Option.DESTRUCTION_STEPS).contains(action());
+  }
+
   List<Trait> traits() {
+    if (isBackup() || action().equals(Option.PUBLIC_KEYS)) {
+      return List.of(Trait.IGNORES_TABLES);
+    }
     if (Boolean.parseBoolean(options.get(Option.ACCEPT_UNCHANGED))) {
       return List.of(Trait.REWRITES_ROWS, Trait.ACCEPTS_UNCHANGED);
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -18,10 +19,9 @@ import org.springframework.util.ClassUtils;
 /** Keeps the startup of an action from wiping what the running instances use. */
 final class SharedResources implements BeanPostProcessor {
 
-  private static final String FACTORY_BEAN =
-      "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
+  static final String FACTORY_BEAN = "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
 
-  private static final List<String> SCHEMA_SETTINGS =
+  static final List<String> SCHEMA_SETTINGS =
       List.of("hibernate.hbm2ddl.auto", "jakarta.persistence.schema-generation.database.action");
 
   private static final Set<String> WIPING =
@@ -53,9 +53,7 @@ final class SharedResources implements BeanPostProcessor {
     context.addBeanFactoryPostProcessor(
         beans -> { // when all property sources are known
           Map<String, Object> all = new HashMap<>(overrides);
-          SCRIPTS.stream()
-              .filter(name -> "always".equalsIgnoreCase(environment.getProperty(name, "").strip()))
-              .forEach(name -> all.put(name, "embedded"));
+          all.putAll(onlyEmbedded(SCRIPTS, environment));
           environment.getPropertySources().addFirst(new MapPropertySource(source.getName(), all));
         });
     ClassLoader loader = context.getClassLoader();
@@ -65,6 +63,13 @@ final class SharedResources implements BeanPostProcessor {
           .addBeanPostProcessor(
               new SharedResources(ClassUtils.resolveClassName(FACTORY_BEAN, loader)));
     }
+  }
+
+  /** Returns the values that limit modes of initialization to a database in memory. */
+  static Map<String, String> onlyEmbedded(List<String> modes, ConfigurableEnvironment environment) {
+    return modes.stream()
+        .filter(name -> "always".equalsIgnoreCase(environment.getProperty(name, "").strip()))
+        .collect(Collectors.toMap(name -> name, name -> "embedded"));
   }
 
   /** Changes the factory, not the property, since an application may set the value in its code. */

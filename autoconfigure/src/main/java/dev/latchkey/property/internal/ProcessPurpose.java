@@ -15,7 +15,9 @@ public final class ProcessPurpose {
     /** It re-encrypts or decrypts rows. */
     REWRITES_ROWS,
     /** It takes plaintext that a former converter returns unchanged. */
-    ACCEPTS_UNCHANGED
+    ACCEPTS_UNCHANGED,
+    /** It needs no table of the application, so it works on any schema. */
+    IGNORES_TABLES
   }
 
   private ProcessPurpose() {}

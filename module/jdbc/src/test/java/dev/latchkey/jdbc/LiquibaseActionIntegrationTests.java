@@ -3,6 +3,7 @@ package dev.latchkey.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.test.internal.ActionJvm;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ final class LiquibaseActionIntegrationTests {
   }
 
   @Test
-  void migratesWithoutDroppingWhatAnInstanceWouldDrop(@TempDir Path directory) throws Exception {
+  void migratesOnlyForAChangeAndNeverDrops(@TempDir Path directory) throws Exception {
     String url = "jdbc:h2:" + directory.resolve("shop");
     JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
     database.execute("create table orders (id int)");
@@ -40,17 +41,27 @@ final class LiquibaseActionIntegrationTests {
             "--spring.liquibase.drop-first=true",
             "--latchkey.store.type=jdbc",
             "--latchkey.kms.type=memory");
-    List<String> action =
-        new ArrayList<>(List.of(Application.class.getName(), "--latchkey.action=status"));
-    action.addAll(settings);
 
-    ActionJvm.start(directory, action).exitsWith(0);
+    assertThat(act(directory, settings, "--latchkey.action=status").exitsWith(0))
+        .contains("it has skipped Liquibase");
+
+    assertThat(tables(database)).contains("ORDERS").doesNotContain("DATABASECHANGELOG");
+
+    act(directory, settings, "--latchkey.action=reencrypt", "--latchkey.keyset=none").exitsWith(2);
 
     assertThat(tables(database)).contains("ORDERS", "DATABASECHANGELOG");
 
     Application.main(settings.toArray(String[]::new));
 
     assertThat(tables(database)).contains("DATABASECHANGELOG").doesNotContain("ORDERS");
+  }
+
+  private static ActionJvm act(Path directory, List<String> settings, String... options)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of(Application.class.getName()));
+    command.addAll(List.of(options));
+    command.addAll(settings);
+    return ActionJvm.start(directory, command);
   }
 
   private static List<String> tables(JdbcTemplate database) {

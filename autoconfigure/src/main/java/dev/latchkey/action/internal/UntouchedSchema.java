@@ -1,0 +1,210 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.backup.internal.DatabaseAddress;
+import dev.latchkey.store.internal.disk.Development;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Keeps an action that changes no key and no row from migrating or validating a database, since its
+ * jar may be newer than the deployed application. A database in memory still gets its schema.
+ *
+ * <p>This class changes the beans of the tools instead of their properties. That also covers the
+ * beans that an application defines itself, and keeps those that it injects.
+ */
+final class UntouchedSchema implements BeanPostProcessor {
+
+  private static final String FLYWAY = "org.flywaydb.core.Flyway";
+
+  private static final String FLYWAY_INITIALIZER =
+      "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer";
+
+  private static final List<String> LIQUIBASE =
+      List.of(
+          "liquibase.integration.spring.SpringLiquibase",
+          "liquibase.integration.spring.MultiTenantSpringLiquibase");
+
+  /** The properties that let a library create its own tables in any database. */
+  private static final List<String> TABLES =
+      List.of(
+          "latchkey.store.jdbc.initialize-schema",
+          "spring.batch.jdbc.initialize-schema",
+          "spring.integration.jdbc.initialize-schema",
+          "spring.session.jdbc.initialize-schema");
+
+  private static final String MONGO_INDEXES = "spring.data.mongodb.auto-index-creation";
+
+  private final Set<String> skipped = new ConcurrentSkipListSet<>();
+  private final ConfigurableApplicationContext context;
+
+  private UntouchedSchema(ConfigurableApplicationContext context) {
+    this.context = context;
+  }
+
+  /** Protects the databases of a context, unless it runs in development. */
+  static UntouchedSchema protect(ConfigurableApplicationContext context) {
+    UntouchedSchema schema = new UntouchedSchema(context);
+    if (!Development.isActive(context.getEnvironment())) {
+      context.getBeanFactory().addBeanPostProcessor(schema);
+      schema.overrideProperties(); // a lookup can open the store before any bean exists
+      context.addBeanFactoryPostProcessor(beans -> schema.overrideProperties());
+    }
+    return schema;
+  }
+
+  /** Returns the sentence for the result; empty if the application has nothing to skip. */
+  Optional<String> note() {
+    return skipped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "This action leaves the database's schema alone, so it has skipped %s."
+                .formatted(String.join(" and ", skipped)));
+  }
+
+  private void overrideProperties() {
+    ConfigurableEnvironment environment = context.getEnvironment();
+    Map<String, Object> overrides =
+        new HashMap<>(SharedResources.onlyEmbedded(TABLES, environment));
+    if (environment.getProperty(MONGO_INDEXES, Boolean.class, false)) {
+      overrides.put(MONGO_INDEXES, "false");
+      skip("the creation of MongoDB's indexes");
+    }
+    if (!overrides.isEmpty()) {
+      environment
+          .getPropertySources()
+          .addFirst(new MapPropertySource("latchkeySchema:" + overrides.keySet(), overrides));
+    }
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (isA(FLYWAY_INITIALIZER, bean)) {
+      return skipInitializer(bean);
+    }
+    if (isA(FLYWAY, bean)) {
+      skipInitMethod(bean, name);
+    } else if (LIQUIBASE.stream().anyMatch(type -> isA(type, bean))) {
+      skipLiquibase(bean);
+    } else if (isA(SharedResources.FACTORY_BEAN, bean)) {
+      skipHibernate(new BeanWrapperImpl(bean));
+    }
+    return bean;
+  }
+
+  private static boolean isA(String type, Object bean) {
+    return classOf(type, bean).isPresent();
+  }
+
+  private static Optional<Class<?>> classOf(String type, Object bean) {
+    return Stream.<Class<?>>iterate(bean.getClass(), it -> it != null, Class::getSuperclass)
+        .filter(it -> it.getName().equals(type))
+        .findFirst();
+  }
+
+  /** Returns an initializer whose strategy does nothing, since the strategy is a final field. */
+  private Object skipInitializer(Object initializer) {
+    Object flyway = new DirectFieldAccessor(initializer).getPropertyValue("flyway");
+    if (flyway == null || !skipsFlyway(flyway)) {
+      return initializer;
+    }
+    Class<?> type = classOf(FLYWAY_INITIALIZER, initializer).orElseThrow();
+    Class<?> strategy =
+        ClassUtils.resolveClassName(
+            type.getPackageName() + ".FlywayMigrationStrategy", type.getClassLoader());
+    Constructor<?> constructor =
+        Optional.ofNullable(
+                ClassUtils.getConstructorIfAvailable(
+                    type, classOf(FLYWAY, flyway).orElseThrow(), strategy))
+            .orElseThrow();
+    return BeanUtils.instantiateClass(
+        constructor,
+        flyway,
+        Proxy.newProxyInstance(
+            type.getClassLoader(), new Class<?>[] {strategy}, (proxy, method, args) -> null));
+  }
+
+  /** A further database often has a bean with {@code initMethod = "migrate"}. */
+  private void skipInitMethod(Object flyway, String name) {
+    if (context.getBeanFactory().containsBeanDefinition(name)
+        && context.getBeanFactory().getMergedBeanDefinition(name)
+            instanceof AbstractBeanDefinition definition
+        && definition.getInitMethodName() != null
+        && skipsFlyway(flyway)) {
+      definition.setInitMethodName(null);
+    }
+  }
+
+  private boolean skipsFlyway(Object flyway) {
+    return skips(
+        "Flyway", new BeanWrapperImpl(flyway).getPropertyValue("configuration.dataSource"));
+  }
+
+  private void skipLiquibase(Object liquibase) {
+    DirectFieldAccessor fields = new DirectFieldAccessor(liquibase);
+    if (Boolean.TRUE.equals(fields.getPropertyValue("shouldRun"))
+        && skips("Liquibase", fields.getPropertyValue("dataSource"))) {
+      fields.setPropertyValue("shouldRun", false);
+    }
+  }
+
+  /** The vendor adapter adds the setting of {@code generate-ddl} if the factory has none. */
+  private void skipHibernate(BeanWrapperImpl factory) {
+    boolean hasAdapter = factory.getPropertyValue("jpaVendorAdapter") != null;
+    for (String setting : SharedResources.SCHEMA_SETTINGS) {
+      String path = "jpaPropertyMap[%s]".formatted(setting);
+      Object value = factory.getPropertyValue(path);
+      if (value == null && hasAdapter) {
+        value = factory.getPropertyValue("jpaVendorAdapter." + path);
+      }
+      if (value != null
+          && !value.toString().equalsIgnoreCase("none")
+          && skips("Hibernate's ddl-auto", factory.getPropertyValue("dataSource"))) {
+        factory.setPropertyValue(path, "none");
+      }
+    }
+  }
+
+  private boolean skips(String tool, @Nullable Object database) {
+    if (database instanceof DataSource source && isInMemory(source)) {
+      return false;
+    }
+    skip(tool);
+    return true;
+  }
+
+  private void skip(String tool) {
+    if (skipped.add(tool)) {
+      LoggerFactory.getLogger(UntouchedSchema.class)
+          .info("This action leaves the database's schema alone, and skips {}", tool);
+    }
+  }
+
+  private static boolean isInMemory(DataSource database) {
+    try (Connection connection = database.getConnection()) {
+      return DatabaseAddress.isInMemory(String.valueOf(connection.getMetaData().getURL()));
+    } catch (SQLException | RuntimeException ex) {
+      return false; // a bean that needs the database reports the failure
+    }
+  }
+}
