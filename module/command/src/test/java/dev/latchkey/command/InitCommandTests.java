@@ -369,12 +369,70 @@ class InitCommandTests {
     assertThat(loaded("prod", MAIN))
         .containsEntry("latchkey.vault.uri", "https://127.0.0.1:8200")
         .containsEntry("latchkey.vault.app-role.role-id", "shop-prod")
-        .doesNotContainKeys(STORE, "latchkey.sealed-file");
+        .containsEntry(STORE, "vault")
+        .doesNotContainKey("latchkey.sealed-file");
     assertThat(unchangedBy(VAULT, 0))
         .contains("vault policy write shop-prod -", "auth/approle/role/shop-prod/secret-id")
         .doesNotContain("store-jdbc");
     assertThat(unchangedBy(FIRST, 1)).contains("since it has latchkey.vault.uri");
     assertThat(unchangedBy(VAULT.replace("8200", "8300"), 1)).contains("another Vault");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true,  a=1,                       a=1,                    vault,",
+    "true,  a=1,                       latchkey.kms.type=file, vault, transit",
+    "true,  latchkey.store.type=vault, latchkey.store.type=file, vault,",
+    "true,  latchkey.store.type=jdbc,  latchkey.store.type=file, jdbc,",
+    "false, latchkey.store.type=jdbc,  latchkey.store.type=file, jdbc, master-key"
+  })
+  void keepsItsStoreWhenAServerAlsoActivatesTheProfileOfDevelopers(
+      boolean hasVault, String main, String local, String store, String kms) throws IOException {
+    project
+        .resource("application.properties", NAME + main)
+        .resource("application-local.properties", local);
+
+    init(hasVault ? VAULT : FIRST, 0);
+
+    assertThat(loaded("local,prod", MAIN)).containsEntry(STORE, store);
+    assertThat(loaded("local,prod", MAIN).get("latchkey.kms.type")).isEqualTo(kms);
+    unchangedBy(hasVault ? VAULT : FIRST, 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no", "yes"})
+  void keepsTheStoreOfAProfileThatIsSetUpWithoutAType(String usedBefore) throws IOException {
+    project.resource("application-local.properties", "a=1");
+    init(VAULT, 0);
+    Path prod = project.resource("application-prod.properties");
+    Files.writeString(prod, Files.readString(prod).replace(STORE + "=vault", ""));
+
+    assertThat(unchangedBy(VAULT.replace("before no", "before " + usedBefore), 0))
+        .contains("add latchkey.store.type=vault to the profile prod");
+  }
+
+  @Test
+  void keepsTheStoreOfAnotherEnvironmentThatActivatesTheProfileOfDevelopers() throws IOException {
+    project
+        .resource("application-local.properties", "a=1")
+        .resource("application-staging.properties", "latchkey.vault.uri=https://127.0.0.1:8200");
+
+    assertThat(init(VAULT, 0)).contains("it would replace the store of staging");
+
+    assertThat(loaded("local,staging", MAIN)).doesNotContainKey(STORE);
+  }
+
+  @Test
+  void keepsTestsInMemoryThatHaveTheNewProfileActive() throws IOException {
+    project
+        .resource("application.properties", NAME + "spring.profiles.active=prod")
+        .resource("application-prod.properties", "latchkey.vault.uri=https://127.0.0.1:8200")
+        .file(TEST + "config/application.properties", STORE + "=memory");
+
+    init(VAULT, 0);
+
+    assertThat(loaded("", MAIN)).containsEntry(STORE, "vault");
+    assertThat(loaded("", TEST, MAIN)).containsEntry(STORE, "memory");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.store.internal.disk.Development;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +20,6 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
 
   public static final Selection DEFAULT = new Selection(List.of(), null);
 
-  /** The profiles for development. In a project that has both, {@code dev} is often a server. */
-  public static final List<String> DEVELOPMENT = List.of("local", "dev", "development");
-
   /** The platform with a name in any spelling; empty if there is none. */
   public static Optional<CloudPlatform> platform(String name) {
     return Stream.of(CloudPlatform.values())
@@ -31,7 +29,7 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
   }
 
   public boolean isForDevelopment() {
-    return !profiles.isEmpty() && DEVELOPMENT.containsAll(profiles);
+    return !profiles.isEmpty() && Development.PROFILES.containsAll(profiles);
   }
 
   /** The names of the profiles and of the platform. */

@@ -15,6 +15,7 @@ import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.store.internal.disk.Development;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,8 @@ record LocalStores(Project project, Profile deployed) {
    */
   List<String> addTo(NewProperties properties) throws IOException {
     Optional<Profile> withoutStore = development().filter(each -> !each.namesStore());
-    Optional<Profile> development = withoutStore.filter(each -> !mayHaveStore(each));
+    Optional<String> obstacle = withoutStore.flatMap(this::obstacle);
+    Optional<Profile> development = withoutStore.filter(each -> obstacle.isEmpty());
     List<String> warnings =
         addForTests(
             properties,
@@ -58,17 +60,18 @@ record LocalStores(Project project, Profile deployed) {
         properties.add(profile.name(), OWNER, profile.application(project.directory()));
       }
     }
-    if (withoutStore.isPresent() && development.isEmpty()) {
-      NewProperties.Place place = properties.place(withoutStore.get().name());
+    if (obstacle.isPresent()) {
+      String name = withoutStore.orElseThrow().name();
+      NewProperties.Place place = properties.place(name);
       warnings.add(
           0,
           """
-          the profile %s gets no store, since a variable may name one. If developers start that profile
-          without such a variable, the jar does not start. In that case, add this line to %s:
+          the profile %s gets no store, since %s. If only developers start that profile,
+          and the application asks them for a store, add this line to %s:
 
               %s
           """
-              .formatted(withoutStore.get().name(), place, place.line(STORE, "file")));
+              .formatted(name, obstacle.get(), place, place.line(STORE, "file")));
     }
     return warnings;
   }
@@ -129,6 +132,19 @@ record LocalStores(Project project, Profile deployed) {
         .keySet();
   }
 
+  /** Returns why a line in the development profile could change the store of a server. */
+  private Optional<String> obstacle(Profile development) {
+    if (mayHaveStore(development)) {
+      return Optional.of("a variable may name one");
+    }
+    return Profile.namesIn(project).stream()
+        .filter(each -> exists(development.name()) && !each.equals(deployed.name()))
+        .flatMap(each -> Profile.ifReadable(project, each).stream())
+        .filter(each -> each.namesServerStore() && !each.owns(STORE))
+        .map(each -> "it would replace the store of %s if both are active".formatted(each.name()))
+        .findFirst();
+  }
+
   /** A line would take precedence over the Vault that a variable names, here or on a server. */
   private boolean mayHaveStore(Profile profile) {
     return SecretStore.vault.isNamedIn(
@@ -145,7 +161,7 @@ record LocalStores(Project project, Profile deployed) {
 
   private Optional<Profile> development() {
     return Stream.concat(
-            Selection.DEVELOPMENT.stream().filter(this::exists), Stream.of("dev", "local"))
+            Development.PROFILES.stream().filter(this::exists), Stream.of("dev", "local"))
         .filter(each -> !deployed.activates(each))
         .findFirst()
         .flatMap(each -> Profile.ifReadable(project, each));
@@ -193,7 +209,8 @@ record LocalStores(Project project, Profile deployed) {
       }
     }
     for (String each : activeByDefault()) {
-      if (namesStore(each) || hasMemory(tests, "-" + each)) {
+      boolean getsType = each.equals(deployed.name()) && !deployed.owns(STORE);
+      if ((namesStore(each) && !getsType) || hasMemory(tests, "-" + each)) {
         continue;
       }
       if (changed.contains(each)) {

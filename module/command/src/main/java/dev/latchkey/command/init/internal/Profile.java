@@ -111,6 +111,11 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
     return has(STORE) || has(VAULT) || has(SEALED);
   }
 
+  /** Returns whether its keysets are in Vault, or in another store that is not for development. */
+  boolean namesServerStore() {
+    return has(STORE) ? !text(STORE).matches("(?i)file|memory") : has(VAULT);
+  }
+
   boolean activates(String other) {
     return List.of(environment.getActiveProfiles()).contains(other);
   }

@@ -19,6 +19,7 @@ import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
+import dev.latchkey.store.internal.disk.Development;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,11 +127,12 @@ final class Setup {
     add(OWNER, name());
     add(VAULT, address);
     addPlaceOfJoined(VAULT);
-    if (isForDevelopment(STORE)) {
-      add(STORE, "vault");
+    if (!isSetUpWithoutType()) {
+      choose(STORE, "vault");
     }
-    if (isForDevelopment(KMS)) {
-      add(KMS, "transit");
+    if (isForDevelopment(KMS)
+        || (text(STORE).equalsIgnoreCase("vault") && isSetForDevelopers(KMS))) {
+      choose(KMS, "transit");
     }
     addLogin(login, isOther);
     if (authority != null && !profile.owns(BUNDLE)) {
@@ -258,12 +260,45 @@ final class Setup {
 
   void addDatabaseStore() throws IOException {
     addPlaceOfJoined(SEALED);
-    if (!profile.has(STORE) || isForDevelopment(STORE)) {
-      add(STORE, "jdbc");
+    if (!isSetUpWithoutType()) {
+      choose(STORE, "jdbc");
     }
-    if (text(STORE).equalsIgnoreCase("jdbc") && (!profile.has(KMS) || isForDevelopment(KMS))) {
-      add(KMS, SealedSettings.KMS);
+    if (text(STORE).equalsIgnoreCase("jdbc")
+        && (!profile.has(KMS) || isForDevelopment(KMS) || isSetForDevelopers(KMS))) {
+      choose(KMS, SealedSettings.KMS);
     }
+  }
+
+  /**
+   * Writes a type into the profile even if it inherits that type, because a server may also have a
+   * developer's profile active, as in {@code local,prod}.
+   *
+   * @param type for a profile that inherits none, or one for development
+   */
+  private void choose(String property, String type) throws IOException {
+    if (!profile.owns(property) && !adds(property)) {
+      String value = text(property).isEmpty() || isForDevelopment(property) ? type : text(property);
+      properties.add(profile.name(), property, value);
+      added.put(property, value);
+    }
+  }
+
+  /**
+   * Returns whether a profile is complete, except that a developer's profile may choose its store.
+   * It may have keys in that store, and a repeated run must not hide them.
+   */
+  private boolean isSetUpWithoutType() {
+    return profile.owns(OWNER)
+        && profile.owns(BACKUP)
+        && profile.namesServerStore()
+        && !profile.owns(STORE)
+        && isSetForDevelopers(STORE);
+  }
+
+  private boolean isSetForDevelopers(String property) {
+    return Development.PROFILES.stream()
+        .flatMap(each -> Profile.ifReadable(project, each).stream())
+        .anyMatch(each -> each.owns(property));
   }
 
   /**
@@ -312,6 +347,11 @@ final class Setup {
       warnings.add(
           "the profile keeps its latchkey.store.type=%s, which instances cannot share. If it has no keys yet, remove that line, and run the command again."
               .formatted(text(STORE)));
+    }
+    if (isSetUpWithoutType()) {
+      warnings.add(
+          "the profile has no latchkey.store.type of its own, so a server that also activates a developer's profile uses that profile's store. Unless it has keys there, add latchkey.store.type=%s to the profile %s."
+              .formatted(profile.has(STORE) ? text(STORE) : "vault", profile.name()));
     }
     if (added.containsKey(OWNER) && project.resources().ownName(profile.environment()).isEmpty()) {
       warnings.add(
