@@ -21,7 +21,8 @@ def application(jar: Path, directory: Path) -> Iterator[str]:
     home.mkdir(parents=True, exist_ok=True)
     port, log = home / "application.port", directory / "log"
     port.unlink(missing_ok=True)
-    command = ["java", "-jar", str(jar), f"--latchkey.store.file.key={directory / 'key'}"]
+    store = [f"--latchkey.store.file.directory={home.resolve() / '.latchkey'}", f"--latchkey.store.file.key={directory / 'key'}"]
+    command = ["java", "-jar", str(jar), *store]
     with log.open("ab") as output, subprocess.Popen(command, cwd=home, stdout=output, stderr=output) as process:
         try:
             deadline = time.monotonic() + 120

@@ -8,6 +8,7 @@ import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.InheritedStore;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ final class MemoryStoreProvider implements StoreProvider {
 
   @Override
   public KeysetStore open(StoreContext context) {
+    InheritedStore.refuseMemory(context.environment());
     return new MemoryKeysetStore(context.clock());
   }
 

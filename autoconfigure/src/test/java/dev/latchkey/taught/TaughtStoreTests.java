@@ -87,6 +87,7 @@ class TaughtStoreTests {
                 KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.store.type=folder",
             "latchkey.kms.type=fixed",
             "app.folder=" + folder,

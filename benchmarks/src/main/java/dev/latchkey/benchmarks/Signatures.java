@@ -131,6 +131,7 @@ public final class Signatures {
         .web(WebApplicationType.NONE)
         .run(
             "--spring.application.name=shop",
+            "--latchkey.owner=shop",
             "--latchkey.vault.uri=" + server.uri(),
             "--latchkey.vault.token=" + server.rootToken(),
             "--latchkey.keysets.local.template=ECDSA_P256",

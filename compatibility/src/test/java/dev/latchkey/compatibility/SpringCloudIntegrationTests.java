@@ -103,6 +103,7 @@ final class SpringCloudIntegrationTests {
     String theirs =
         """
         spring.application.name=shop
+        latchkey.owner=shop
         spring.cloud.compatibility-verifier.enabled=false
         spring.cloud.vault.uri=%s
         spring.cloud.vault.token=%s

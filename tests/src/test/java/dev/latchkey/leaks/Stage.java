@@ -157,6 +157,7 @@ final class Stage implements AutoCloseable {
     Map<String, Object> properties = new TreeMap<>();
     properties.put("spring.config.location", "optional:classpath:/none/");
     properties.put("spring.application.name", "shop");
+    properties.put("latchkey.owner", "shop");
     properties.put("server.port", "0");
     properties.put("latchkey.vault.uri", server.uri().toString());
     properties.put("latchkey.vault.read-timeout", "1s");

@@ -57,6 +57,7 @@ final class ReencryptionFleetIntegrationTests {
   private final DataSource dataSource = new DriverManagerDataSource(database, "postgres", "");
   private final String[] properties = {
     "spring.application.name=crm",
+    "latchkey.owner=crm",
     "spring.main.banner-mode=off",
     "spring.main.keep-alive=true",
     "server.port=0",

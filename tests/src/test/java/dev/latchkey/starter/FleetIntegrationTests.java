@@ -51,6 +51,7 @@ final class FleetIntegrationTests {
   private static final List<String> PROPERTIES =
       List.of(
           "spring.application.name=shop",
+          "latchkey.owner=shop",
           "spring.main.banner-mode=off",
           "latchkey.refresh.interval=500ms",
           "latchkey.vault.retry.total=1m",

@@ -263,6 +263,7 @@ class LoadOnServerIntegrationTests {
     arguments.addAll(
         List.of(
             "--spring.application.name=shop",
+            "--latchkey.owner=shop",
             "--latchkey.vault.uri=" + uri,
             "--latchkey.store.vault.mount=" + kv,
             "--latchkey.store.vault.transit-mount=" + transit,

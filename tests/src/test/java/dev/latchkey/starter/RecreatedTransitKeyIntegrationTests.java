@@ -105,6 +105,7 @@ class RecreatedTransitKeyIntegrationTests {
         .web(WebApplicationType.NONE)
         .run(
             "--spring.application.name=shop",
+            "--latchkey.owner=shop",
             "--latchkey.vault.uri=" + server.uri(),
             "--latchkey.vault.token=" + token,
             "--latchkey.store.vault.mount=" + kv,

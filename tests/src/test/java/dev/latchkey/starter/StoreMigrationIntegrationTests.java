@@ -169,6 +169,7 @@ final class StoreMigrationIntegrationTests {
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.store.type=file",
             "latchkey.store.file.directory=" + directory.resolve("store"),
             key,
@@ -230,6 +231,7 @@ final class StoreMigrationIntegrationTests {
             .web(WebApplicationType.NONE)
             .properties(
                 "spring.application.name=shop",
+                "latchkey.owner=shop",
                 "latchkey.vault.uri=" + server.uri(),
                 "latchkey.vault.token=" + onlyNew,
                 "latchkey.store.vault.mount=" + newMount,
@@ -255,6 +257,7 @@ final class StoreMigrationIntegrationTests {
             .profiles("preview")
             .properties(
                 "spring.application.name=shop",
+                "latchkey.owner=shop",
                 "spring.main.cloud-platform=kubernetes",
                 "latchkey.store.type=file",
                 "latchkey.store.file.directory=" + directory.resolve("preview/store"),
@@ -277,6 +280,7 @@ final class StoreMigrationIntegrationTests {
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.vault.uri=" + server.uri(),
             "latchkey.vault.token=" + token,
             "latchkey.store.vault.mount=" + mount,

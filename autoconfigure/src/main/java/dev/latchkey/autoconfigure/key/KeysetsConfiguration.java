@@ -9,6 +9,8 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.backup.internal.BackupProperties;
 import dev.latchkey.backup.internal.Drill;
+import dev.latchkey.check.internal.DerivedOwner;
+import dev.latchkey.check.internal.NewKeysets;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;
@@ -16,6 +18,7 @@ import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -103,10 +106,19 @@ final class KeysetsConfiguration {
             && beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length > 0;
     Map<String, ImportFrom> sources = definitions.imports();
     new IgnoredKeysetSettings(new IgnoredSettings(environment), properties, sources).warn(opened);
+    List<KeysetId> owned =
+        definitions.all().stream()
+            .filter(each -> each.access().owns())
+            .map(KeysetDefinition::id)
+            .toList();
+    DerivedOwner.requireOwnKeysInStaging(opened.type(), () -> owned, environment);
+    NewKeysets guard = new NewKeysets(environment, opened, owned);
     UnaryOperator<KeysetDefinition> firstKeys =
-        InMemory.hasSameKeys(environment)
-            ? keyset -> keyset.startingFrom(new SameKeys(keyset.origin()))
-            : UnaryOperator.identity();
+        keyset ->
+            keyset.startingFrom(
+                InMemory.hasSameKeys(environment)
+                    ? new SameKeys(keyset.origin())
+                    : guard.guarding(keyset.origin(), sources.containsKey(keyset.id().name())));
     if (sources.isEmpty()) {
       List<KeysetDefinition> keysets = definitions.all().stream().map(firstKeys).toList();
       return logged(advised(open(opener, keysets, properties, checksRows), environment));

@@ -12,8 +12,11 @@ import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
+import dev.latchkey.store.internal.InheritedStore;
+import dev.latchkey.store.internal.disk.Development;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +68,9 @@ public final class ConfigurationCheck {
                     + imported.requireIn(held))
         .or(
             () ->
-                keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())
+                keyset.createIfAbsent()
+                    ? Optional.of(creation(keyset, imported, backend))
+                    : Optional.empty())
         .orElseThrow(
             () ->
                 new LatchkeyException(
@@ -76,6 +81,45 @@ public final class ConfigurationCheck {
                             + keyset.id().name()
                             + ".create=never for the first startup."
                         : "Start the application that owns it, or correct its name and owner."));
+  }
+
+  private String creation(Keyset keyset, ImportedKeys imported, Backend backend) {
+    ConfigurableEnvironment environment = application.environmentWith().apply(Map.of());
+    if (keyset.access().owns()) {
+      new NewKeysets(environment, backend, owned(environment, backend.shared()))
+          .requireSafe(keyset.id(), imported.hasSource());
+    }
+    return imported.origin(backend);
+  }
+
+  private static List<KeysetId> owned(ConfigurableEnvironment environment, boolean isShared) {
+    return ConfiguredPolicies.accessIn(environment, isShared).keysets().stream()
+        .filter(each -> each.access().owns())
+        .map(Keyset::id)
+        .toList();
+  }
+
+  /**
+   * Checks the store and the owner of a deployment, and asks no server.
+   *
+   * @return a warning about what only the deployment can decide
+   * @throws LatchkeyException if its first startup would fail
+   */
+  public static Optional<String> deployment(ConfigurableEnvironment environment) {
+    if (!EffectiveProperty.existsBelow("latchkey.keysets", environment)) {
+      return Optional.empty();
+    }
+    if (!Development.usesEmbeddedStore(environment)) {
+      String type = EffectiveProperty.text("latchkey.store.type", environment);
+      DerivedOwner.requireOwnKeysInStaging(
+          type.isEmpty() ? "vault" : type, () -> owned(environment, true), environment);
+      return Optional.empty();
+    }
+    if (Development.isPossible(environment)) {
+      return Optional.empty();
+    }
+    InheritedStore.refuseEmbedded(environment);
+    return EmbeddedDeployment.check(environment);
   }
 
   /**

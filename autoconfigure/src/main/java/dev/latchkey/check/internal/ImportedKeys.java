@@ -109,6 +109,10 @@ final class ImportedKeys {
         + remarks(outcome.get().doubts());
   }
 
+  boolean hasSource() {
+    return text("import-from").filter(StringUtils::hasText).isPresent();
+  }
+
   private String remarks(List<Problem> doubts) {
     return (hasSampleToken() ? "; the key verifies import-sample-token" : "")
         + doubts.stream()

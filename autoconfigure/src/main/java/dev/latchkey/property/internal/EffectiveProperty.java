@@ -51,6 +51,18 @@ public final class EffectiveProperty {
             source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
   }
 
+  /** Returns whether a property is set in an earlier property source than another one, if any. */
+  public static boolean outranks(String property, String other, Environment environment) {
+    return rank(property, environment) < rank(other, environment);
+  }
+
+  private static long rank(String property, Environment environment) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
+    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        .takeWhile(source -> source.getConfigurationProperty(name) == null)
+        .count();
+  }
+
   /** A text about a property, with the origin of its value: file and line, or variable. */
   public static String withOrigin(String text, String property, Environment environment) {
     return withOrigin(

@@ -1,9 +1,6 @@
 package dev.latchkey.property.internal;
 
-import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -63,13 +60,6 @@ public final class InMemory {
   /** Whether a test's choice of memory takes precedence over the configuration that names a KMS. */
   public static boolean replacesKms(ConfigurableEnvironment environment) {
     return isTest(environment)
-        && rank("latchkey.store.type", environment) < rank("latchkey.kms.type", environment);
-  }
-
-  private static long rank(String property, Environment environment) {
-    ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
-    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-        .takeWhile(source -> source.getConfigurationProperty(name) == null)
-        .count();
+        && EffectiveProperty.outranks("latchkey.store.type", "latchkey.kms.type", environment);
   }
 }

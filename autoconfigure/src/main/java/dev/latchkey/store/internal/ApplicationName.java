@@ -39,7 +39,8 @@ public final class ApplicationName {
     }
   }
 
-  private static String similarOwner(String name) {
+  /** Replaces the characters that an owner cannot have. */
+  public static String similarOwner(String name) {
     return name.replaceAll("[^A-Za-z0-9_-]+", "-");
   }
 }

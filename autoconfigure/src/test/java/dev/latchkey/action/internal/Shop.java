@@ -53,6 +53,7 @@ final class Shop {
       new ArrayList<>(
           List.of(
               "spring.application.name=shop",
+              "latchkey.owner=shop",
               "spring.main.banner-mode=console",
               "latchkey.keysets.orders.template=AES256_GCM",
               "latchkey.keysets.tokens.template=JWT_ES256"));

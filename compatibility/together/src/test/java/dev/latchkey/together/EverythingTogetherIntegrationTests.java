@@ -208,6 +208,7 @@ final class EverythingTogetherIntegrationTests {
     String properties =
         """
         spring.application.name=%1$s
+        latchkey.owner=%1$s
         spring.main.banner-mode=off
         spring.datasource.url=%2$s
         spring.jpa.open-in-view=false

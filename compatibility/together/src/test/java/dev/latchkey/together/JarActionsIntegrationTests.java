@@ -68,6 +68,7 @@ final class JarActionsIntegrationTests {
   void configure() {
     database.execute("DROP SCHEMA IF EXISTS acting CASCADE; CREATE SCHEMA acting");
     properties.put("spring.application.name", "acting");
+    properties.put("latchkey.owner", "acting");
     properties.put("spring.datasource.url", database.url() + "?currentSchema=acting");
     properties.put("spring.datasource.username", "postgres");
     properties.put("spring.jpa.hibernate.ddl-auto", "create-drop");

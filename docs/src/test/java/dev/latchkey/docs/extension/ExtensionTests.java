@@ -38,7 +38,9 @@ class ExtensionTests {
               AutoConfigurations.of(
                   KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
           .withPropertyValues(
-              "spring.application.name=shop", "latchkey.keysets.orders.template=AES256_GCM");
+              "spring.application.name=shop",
+              "latchkey.owner=shop",
+              "latchkey.keysets.orders.template=AES256_GCM");
 
   @Nested
   class StoreTests extends KeysetStoreContract {

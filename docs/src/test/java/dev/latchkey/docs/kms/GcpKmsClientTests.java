@@ -62,6 +62,7 @@ class GcpKmsClientTests extends GoogleKmsContract {
                 KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.keysets.orders.template=AES256_GCM",
             "latchkey.store.type=bean",
             "latchkey.kms.type=bean")

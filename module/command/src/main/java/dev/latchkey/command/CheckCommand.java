@@ -106,6 +106,7 @@ final class CheckCommand implements Callable<Integer> {
               references.environment(), getClass().getClassLoader());
           return "";
         });
+    check("deployment", () -> checkDeployment(environment));
     RequiredLibrary.problemsIn(classPath, references.environment())
         .forEach(each -> report("libraries", String.valueOf(each.getMessage()), each.action()));
     checkMappings(references.environment());
@@ -142,6 +143,11 @@ final class CheckCommand implements Callable<Integer> {
       console.line("No problems");
     }
     return problems.isEmpty() ? 0 : 1;
+  }
+
+  private String checkDeployment(ConfigurableEnvironment environment) {
+    ConfigurationCheck.deployment(environment).ifPresent(warnings::add);
+    return "";
   }
 
   private void checkMappings(ConfigurableEnvironment environment) {
@@ -224,6 +230,7 @@ final class CheckCommand implements Callable<Integer> {
                 : project.sealed(environment).open(project.advice());
         check(references, List.of(), project.sources(environment, source));
       }
+      warnings.forEach(each -> console.line("WARNING  %s", each));
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),
           """

@@ -125,7 +125,8 @@ class AdviceIntegrationTests {
   private void configure(String more) {
     project.resource(
         "application.properties",
-        "spring.application.name=%s\nlatchkey.store.vault.mount=%s\n%s".formatted(name, kv, more));
+        "spring.application.name=%1$s\nlatchkey.owner=%1$s\nlatchkey.store.vault.mount=%2$s\n%3$s"
+            .formatted(name, kv, more));
   }
 
   private Terminal with(String token) {

@@ -375,6 +375,7 @@ class CheckCommandIntegrationTests {
     String common =
         """
         spring.application.name: shop
+        latchkey.owner: shop
         spring.profiles.active: login
         latchkey.vault.uri: %s
         latchkey.store.vault.mount: %s

@@ -22,30 +22,25 @@ final class EmbeddedStoreDefault {
 
   private final ConfigurableEnvironment environment;
   private final boolean inContainer;
-  private final boolean fromBuildDirectory;
+  private final boolean runsInProject;
 
   EmbeddedStoreDefault(
-      ConfigurableEnvironment environment, boolean inContainer, boolean fromBuildDirectory) {
+      ConfigurableEnvironment environment, boolean inContainer, boolean runsInProject) {
     this.environment = environment;
     this.inContainer = inContainer;
-    this.fromBuildDirectory = fromBuildDirectory;
-  }
-
-  /** Whether a developer runs the application, also in a container. */
-  boolean isDevelopment() {
-    return fromBuildDirectory && Development.isPossible(environment);
+    this.runsInProject = runsInProject;
   }
 
   /**
    * @param discarding the disks of this process if they would lose the store, for the advice
    */
   void check(Supplier<Optional<Disks>> discarding) {
-    if (isDevelopment()) {
+    if (runsInProject && Development.isPossible(environment)) {
       return;
     }
     String[] profiles = environment.getActiveProfiles();
     if (profiles.length > 0) {
-      boolean isPackaging = !fromBuildDirectory && Development.isSelected(environment);
+      boolean isPackaging = !runsInProject && Development.isSelected(environment);
       String active =
           profiles.length == 1
               ? "the profile '%s' is active".formatted(profiles[0])
@@ -105,8 +100,8 @@ final class EmbeddedStoreDefault {
 
             latchkey.store.type=memory
 
-        The embedded store is the default if the application runs from its build directory and
-        not from a jar, with no profile or only dev, development or local.\
+        The embedded store is the default if the application runs in its project, with no profile
+        or only dev, development or local.\
         """
             .formatted(embedded));
   }

@@ -5,8 +5,6 @@ import dev.latchkey.file.internal.StoreLocation;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.store.Connection;
-import dev.latchkey.store.internal.disk.Containers;
-import dev.latchkey.store.internal.disk.Development;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,19 +39,15 @@ record EmbeddedStoreGuard(List<Problem> problems) implements Connection, Problem
     return new EmbeddedStoreGuard(losesKey ? List.of(rescue.ofKey(key)) : List.of());
   }
 
-  /** Whether the store is meant to be lost: in a preview, a drill, or a developer's trial. */
-  static boolean isThrowaway(Path configured, Environment environment, Host host) {
+  /** Whether the store is meant to be lost: in a preview or a drill. */
+  static boolean isThrowaway(Path configured, Environment environment) {
     Path temporary = Disks.realPath(Path.of(System.getProperty("java.io.tmpdir")));
     boolean isPreview = configured.isAbsolute() && Disks.realPath(configured).startsWith(temporary);
     Binder binder = Binder.get(environment);
     boolean isDrill = // its options turn off the server and the KMS of production
         "".equals(binder.bind("latchkey.vault.uri", String.class).orElse(null))
             && "file".equals(binder.bind("latchkey.kms.type", String.class).orElse(null));
-    boolean isTrial =
-        Development.isSelected(environment)
-            && Development.isPossible(environment)
-            && !Containers.isHosted(host.variables());
-    return isPreview || isDrill || isTrial;
+    return isPreview || isDrill;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.latchkey.file;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
@@ -13,8 +11,10 @@ import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StoreProvider;
+import dev.latchkey.store.internal.InheritedStore;
 import dev.latchkey.store.internal.disk.BuildDirectory;
 import dev.latchkey.store.internal.disk.Containers;
+import dev.latchkey.store.internal.disk.Development;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.util.ClassUtils;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Opens the embedded store, an encrypted directory. */
 @Order(Ordered.LOWEST_PRECEDENCE)
@@ -31,19 +31,19 @@ final class FileStoreProvider implements StoreProvider {
 
   private final Host host;
   private final boolean inContainer;
-  private final BooleanSupplier fromBuildDirectory;
+  private final BooleanSupplier runsInProject;
 
   FileStoreProvider() {
     this(
         Host.current(),
         Containers.surround(System.getenv(), Files::exists),
-        () -> BuildDirectory.isUsedBy(requireNonNull(ClassUtils.getDefaultClassLoader())));
+        Development::runsInProject);
   }
 
-  FileStoreProvider(Host host, boolean inContainer, BooleanSupplier fromBuildDirectory) {
+  FileStoreProvider(Host host, boolean inContainer, BooleanSupplier runsInProject) {
     this.host = host;
     this.inContainer = inContainer;
-    this.fromBuildDirectory = fromBuildDirectory;
+    this.runsInProject = runsInProject;
   }
 
   @Override
@@ -81,9 +81,7 @@ final class FileStoreProvider implements StoreProvider {
   /** The command is packaged, but only opens the store that an application has created. */
   private EmbeddedStoreDefault byDefault(StoreContext context) {
     return new EmbeddedStoreDefault(
-        context.environment(),
-        inContainer,
-        context.readOnly() || fromBuildDirectory.getAsBoolean());
+        context.environment(), inContainer, context.readOnly() || runsInProject.getAsBoolean());
   }
 
   @Override
@@ -120,7 +118,7 @@ final class FileStoreProvider implements StoreProvider {
   /** Empty if the store does not have to last. */
   private Optional<Disks> disks(StoreContext context) {
     return context.readOnly()
-            || EmbeddedStoreGuard.isThrowaway(directory(context), context.environment(), host)
+            || EmbeddedStoreGuard.isThrowaway(directory(context), context.environment())
         ? Optional.empty()
         : Disks.ofDeployment(context.environment(), host.variables());
   }
@@ -140,12 +138,33 @@ final class FileStoreProvider implements StoreProvider {
     if (ProcessPurpose.in(context.environment()) != Purpose.SERVICE) {
       return openForAction(directory.used(), properties.keyPath(), context);
     }
+    boolean isDevelopment =
+        Development.isActive(context.environment(), host.variables(), runsInProject);
+    if (!isDevelopment && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
+      requireSafe(
+          new NewStore(directory.used(), properties.keyPath(), host, context.environment()),
+          context);
+    }
     FileStore store = openForService(directory.used(), properties.keyPath(), context);
-    if (!context.environment().containsProperty("latchkey.store.type")
-        && byDefault(context).isDevelopment()) {
+    if (isDevelopment && !context.environment().containsProperty("latchkey.store.type")) {
       store.announceForDevelopment();
     }
     return store;
+  }
+
+  private void requireSafe(NewStore store, StoreContext context) {
+    ConfigurableEnvironment environment = context.environment();
+    if (InMemory.isTestWithAnyStore(environment)) {
+      return;
+    }
+    InheritedStore.refuseEmbedded(environment);
+    disks(context).ifPresent(store::requireLasting);
+    boolean isInProject =
+        Development.isPossible(environment)
+            && BuildDirectory.hasPackageOfThisProcess(host.workingDirectory());
+    if (BuildDirectory.isThisProcessPackaged() && !isInProject) {
+      store.requireAbsolute();
+    }
   }
 
   private FileStore openForService(Path directory, @Nullable Path key, StoreContext context) {

@@ -1,21 +1,26 @@
 package dev.latchkey.file;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.backup.internal.Recovery;
+import dev.latchkey.file.internal.FileStore;
+import dev.latchkey.file.internal.Host;
 import dev.latchkey.test.internal.ActionJvm;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.FileSystemUtils;
 
 /** The embedded store on platforms that are imitated by their variables. */
 class DeployedStoreIntegrationTests {
@@ -25,8 +30,13 @@ class DeployedStoreIntegrationTests {
 
   @TempDir Path root;
 
+  /** Where a packaged application has its classes; null to use those of the build directories. */
+  private @Nullable String classes;
+
   @Test
   void savesTheKeysOfADynoAsItsLogSays() throws Exception {
+    createStore();
+
     String log = deploy("DYNO", 0, FILE);
     assertThat(log).containsOnlyOnce("DO NOT RESTART");
     List<Path> files =
@@ -51,6 +61,38 @@ class DeployedStoreIntegrationTests {
   }
 
   @Test
+  void createsNoStoreOnADyno() throws Exception {
+    assertThat(deploy("DYNO", 1, FILE))
+        .contains("this platform (HEROKU) discards", "latchkey.store.type=jdbc")
+        .doesNotContain("DO NOT RESTART");
+
+    assertThat(root.resolve("shop/.latchkey")).doesNotExist();
+    assertThat(root.resolve(".config")).doesNotExist();
+  }
+
+  @Test
+  void createsTheStoreOfAPackagedApplicationOnlyAtAnAbsolutePath() throws Exception {
+    classes = "shop/lib";
+    assertThat(deploy("DEVCONTAINER", 1)).contains("only at an absolute latchkey.store.file.dir");
+    assertThat(root.resolve("shop/.latchkey")).doesNotExist();
+
+    deploy("DEVCONTAINER", 0, "--latchkey.store.file.directory=" + root.resolve("shop/.latchkey"));
+
+    assertThat(deploy("DEVCONTAINER", 0)).doesNotContain("Created an embedded store");
+  }
+
+  @Test
+  void createsTheStoreOfAPackageInItsProjectOnlyForDevelopers() throws Exception {
+    classes = "shop/target/shop";
+    Files.createFile(Files.createDirectory(root.resolve("shop")).resolve("pom.xml"));
+
+    assertThat(deploy("DEVCONTAINER", 1, FILE, "--spring.profiles.active=local,prod"))
+        .contains("only at an absolute");
+    assertThat(deploy("DEVCONTAINER", 0, "--spring.profiles.active=dev"))
+        .contains("Created an embedded store");
+  }
+
+  @Test
   @Tag("thorough")
   void advisesTheMasterKeyOnHeroku() throws Exception {
     assertThat(deploy("DYNO", 1)).contains("kms.type=master-key").doesNotContain("store.type=file");
@@ -59,6 +101,7 @@ class DeployedStoreIntegrationTests {
   @Test
   @Tag("thorough")
   void failsTheStatusOnFlyButNotInADrill() throws Exception {
+    createStore();
     assertThat(deploy("FLY_MACHINE_ID", 0, "--latchkey.store.file.directory=.latchkey"))
         .contains("DO NOT RESTART");
 
@@ -93,20 +136,37 @@ class DeployedStoreIntegrationTests {
         .containsOnlyOnce("shop.backup is not on a persistent volume");
   }
 
+  /** Creates the store in the working directory, as an earlier release did. */
+  private void createStore() {
+    Host host = new Host(Map.of(), root, root.resolve("shop"));
+    try (FileStore store = FileStore.open(Path.of(".latchkey"), null, host, Clock.systemUTC())) {
+      KeyFileGuard.mark(store.location().key());
+    }
+  }
+
   /** Runs a copy of the application's class, since compiled tests would make it a test. */
   private String deploy(String variable, int exitCode, String... arguments) throws Exception {
     Path shop = root.resolve("shop");
+    Path copies = classes == null ? shop : root.resolve(classes);
     ClassPathResource main = new ClassPathResource("ImportApplication.class", getClass());
-    Files.createDirectories(shop.resolve(main.getPath()).getParent());
-    Files.write(shop.resolve(main.getPath()), main.getContentAsByteArray());
+    Files.createDirectories(copies.resolve(main.getPath()).getParent());
+    Files.write(copies.resolve(main.getPath()), main.getContentAsByteArray());
+    List<String> classPath = new ArrayList<>(List.of(copies.toString()));
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      if (classes != null && Path.of(entry).endsWith("classes")) {
+        Path copy = root.resolve("library-" + classPath.size());
+        FileSystemUtils.copyRecursively(Path.of(entry), copy);
+        classPath.add(copy.toString());
+      } else if (!entry.endsWith("test-classes")) {
+        classPath.add(entry);
+      }
+    }
     ProcessBuilder java =
         JavaProcess.of(
             "-Duser.home=" + root,
             "-Djava.io.tmpdir=" + root,
             "-cp",
-            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(entry -> entry.endsWith("test-classes") ? shop.toString() : entry)
-                .collect(joining(File.pathSeparator)),
+            String.join(File.pathSeparator, classPath),
             ImportApplication.class.getName(),
             "--spring.application.name=shop",
             "--latchkey.keysets.orders.template=AES256_GCM");

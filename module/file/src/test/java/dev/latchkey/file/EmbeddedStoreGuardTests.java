@@ -135,25 +135,19 @@ class EmbeddedStoreGuardTests {
 
   @ParameterizedTest
   @CsvSource({
-    "TMP/preview,    a=b,                                        PATH, true",
-    "TMP/../keys,    a=b,                                        PATH, false",
-    ".latchkey,      a=b,                                        PATH, false",
-    ".latchkey,      latchkey.vault.uri= latchkey.kms.type=file, PATH, true",
-    ".latchkey,      latchkey.vault.uri=,                        PATH, false",
-    ".latchkey,      spring.profiles.active=dev,                 PATH, true",
-    ".latchkey,      spring.profiles.active=dev,                 FLY_MACHINE_ID, false",
-    ".latchkey,      spring.profiles.active=dev spring.main.cloud-platform=heroku, PATH, false"
+    "TMP/preview, a=b,                                        true",
+    "TMP/../keys, a=b,                                        false",
+    ".latchkey,   a=b,                                        false",
+    ".latchkey,   latchkey.vault.uri= latchkey.kms.type=file, true",
+    ".latchkey,   latchkey.vault.uri=,                        false",
+    ".latchkey,   spring.profiles.active=dev,                 false"
   })
-  void recognizesAStoreThatIsMeantToBeLost(
-      String directory, String properties, String variable, boolean expected) {
+  void recognizesAStoreThatIsMeantToBeLost(String directory, String properties, boolean expected) {
     MockEnvironment environment = new MockEnvironment();
     TestPropertyValues.of(properties.split(" ", -1)).applyTo(environment);
     Path path = Path.of(directory.replace("TMP", System.getProperty("java.io.tmpdir")));
 
-    assertThat(
-            EmbeddedStoreGuard.isThrowaway(
-                path, environment, new Host(Map.of(variable, "1"), root, root)))
-        .isEqualTo(expected);
+    assertThat(EmbeddedStoreGuard.isThrowaway(path, environment)).isEqualTo(expected);
   }
 
   private Disks container(@Nullable CloudPlatform platform) {

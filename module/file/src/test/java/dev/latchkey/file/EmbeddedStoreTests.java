@@ -126,6 +126,7 @@ class EmbeddedStoreTests {
                 receipts
                     .withPropertyValues(
                         "spring.application.name=auditor",
+                        "latchkey.owner=auditor",
                         "latchkey.keysets.receipts.owner=shop",
                         "latchkey.keysets.receipts.access=public")
                     .run(

@@ -95,6 +95,7 @@ class SnapshotTests {
         .withUserConfiguration(Names.class)
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.store.type=bean",
             "latchkey.kms.type=bean",
             "latchkey.keysets.orders.template=AES256_GCM")

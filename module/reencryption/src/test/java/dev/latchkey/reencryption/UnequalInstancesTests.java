@@ -294,6 +294,7 @@ class UnequalInstancesTests {
     running.add(context);
     TestPropertyValues.of(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.store.type=bean",
             "latchkey.kms.type=bean",
             "latchkey.refresh.interval=100ms",

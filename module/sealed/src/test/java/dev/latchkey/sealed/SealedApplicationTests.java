@@ -76,6 +76,7 @@ class SealedApplicationTests {
     SealedFileWriter.update(file, it -> it.with("secret/db", Map.of("password", PASSWORD)));
     variables.put("LATCHKEY_MASTER_KEY", key.text());
     properties.put("spring.application.name", "shop");
+    properties.put("latchkey.owner", "shop");
     properties.put("spring.profiles.active", "prod");
     properties.put("latchkey.sealed-file", "file:" + file);
     properties.put("app.password", "${vault@secret/db#password:fallback}");

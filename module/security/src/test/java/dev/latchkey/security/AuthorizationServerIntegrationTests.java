@@ -221,6 +221,7 @@ class AuthorizationServerIntegrationTests {
           .properties(
               "server.port=" + port,
               "spring.application.name=issuer",
+              "latchkey.owner=issuer",
               "latchkey.vault.uri=" + vault.uri(),
               "latchkey.vault.token=" + vault.rootToken(),
               "latchkey.refresh.interval=200ms",

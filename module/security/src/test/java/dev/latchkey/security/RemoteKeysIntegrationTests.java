@@ -306,6 +306,7 @@ class RemoteKeysIntegrationTests {
                 "test",
                 Map.of(
                     "spring.application.name", "shop",
+                    "latchkey.owner", "shop",
                     "latchkey.vault.uri", "http://127.0.0.1:" + network.port(),
                     "latchkey.vault.token", token,
                     "latchkey.vault.read-timeout", "30s",

@@ -273,6 +273,7 @@ class TakeoverSettingsTests {
         .withPropertyValues(
             TOKENS + PROPERTY,
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.store.type=bean",
             "latchkey.kms.type=bean")
         .withBean(MemoryKeysetStore.class, () -> store)

@@ -1,5 +1,7 @@
 package dev.latchkey.store.internal.disk;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.NativeDetector;
+import org.springframework.util.ClassUtils;
 
 /**
  * Detects whether an application runs from the classes that Maven, Gradle or an IDE has compiled in
@@ -44,9 +47,18 @@ public final class BuildDirectory {
     return has(CLASSES, application);
   }
 
-  /** Whether the project's compiled tests are on the class path. */
-  static boolean hasTestsOf(ClassLoader application) {
-    return has(TESTS, application);
+  /** Returns whether the project's compiled tests are on the class path. */
+  public static boolean hasTestsOfThisProcess() {
+    return has(TESTS, classLoader());
+  }
+
+  /** Returns whether this process runs neither compiled classes nor tests of a project. */
+  public static boolean isThisProcessPackaged() {
+    return !isUsedBy(classLoader()) && !hasTestsOfThisProcess();
+  }
+
+  private static ClassLoader classLoader() {
+    return requireNonNull(ClassUtils.getDefaultClassLoader());
   }
 
   /**

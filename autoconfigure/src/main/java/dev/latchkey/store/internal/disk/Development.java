@@ -1,7 +1,5 @@
 package dev.latchkey.store.internal.disk;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import java.nio.file.Files;
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 
 /**
  * Judges whether a process is <em>development</em>: the embedded store on a developer's machine.
@@ -33,7 +30,8 @@ public final class Development {
     return isActive(environment, System.getenv(), Development::runsInProject);
   }
 
-  static boolean isActive(
+  /** The same for a process with these variables, and with {@link #runsInProject}. */
+  public static boolean isActive(
       Environment environment, Map<String, String> variables, BooleanSupplier runsInProject) {
     return usesEmbeddedStore(environment)
         && isPossible(environment)
@@ -46,11 +44,12 @@ public final class Development {
     return InMemory.isTestWithAnyStore(environment) || isActive(environment);
   }
 
-  /** An image that builds the application starts its jar in the project too, and is a server. */
-  private static boolean runsInProject() {
-    ClassLoader application = requireNonNull(ClassUtils.getDefaultClassLoader());
-    return BuildDirectory.isUsedBy(application)
-        || BuildDirectory.hasTestsOf(application)
+  /**
+   * Returns whether this process runs from what a build has left in its project. An image that
+   * builds the application starts its jar in the project too, but is a server.
+   */
+  public static boolean runsInProject() {
+    return !BuildDirectory.isThisProcessPackaged()
         || (!Containers.surround(System.getenv(), Files::exists)
             && BuildDirectory.hasPackageOfThisProcess(Path.of("")));
   }
@@ -77,7 +76,8 @@ public final class Development {
         || (profiles(environment).anyMatch(PROFILES::contains) && platform(environment) == null);
   }
 
-  private static Stream<String> profiles(Environment environment) {
+  /** Returns the active profiles, or else the configured default profiles. */
+  public static Stream<String> profiles(Environment environment) {
     String[] active = environment.getActiveProfiles();
     return active.length > 0
         ? Stream.of(active)

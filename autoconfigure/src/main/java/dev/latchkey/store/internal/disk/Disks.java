@@ -1,7 +1,5 @@
 package dev.latchkey.store.internal.disk;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.latchkey.property.internal.InMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +9,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.ClassUtils;
 
 /**
  * Judges whether a file outlasts the instance that writes it: the embedded store, a key file or a
@@ -32,11 +29,10 @@ public record Disks(
   /** The disks of this process; empty in development and tests, whose files need not last. */
   public static Optional<Disks> ofDeployment(
       ConfigurableEnvironment environment, Map<String, String> variables) {
-    ClassLoader application = requireNonNull(ClassUtils.getDefaultClassLoader());
     boolean mayBeLocal = Development.isPossible(environment) && !Containers.isHosted(variables);
     if (InMemory.isTestWithAnyStore(environment)
-        || (mayBeLocal && BuildDirectory.isUsedBy(application))
-        || BuildDirectory.hasTestsOf(application)) {
+        || (mayBeLocal && Development.runsInProject())
+        || BuildDirectory.hasTestsOfThisProcess()) {
       return Optional.empty();
     }
     Mounts mounts = Mounts.current();

@@ -40,6 +40,7 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
   Backend openEmbedded(ConfigurableEnvironment environment, Path store, boolean create) {
     Map<String, Object> properties = only("file", "file");
     properties.put(EMBEDDED, store.toString());
+    properties.put("spring.main.cloud-platform", "none"); // the store is in a project, as in CI
     return open(environment, properties, create, Role.OPERATOR);
   }
 

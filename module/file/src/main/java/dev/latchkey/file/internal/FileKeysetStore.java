@@ -12,13 +12,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stores keyset documents in the store's file. */
 final class FileKeysetStore implements ListingKeysetStore {
-
-  private static final Logger logger = LoggerFactory.getLogger(FileKeysetStore.class);
 
   private final StoreFile file;
 
@@ -46,11 +42,18 @@ final class FileKeysetStore implements ListingKeysetStore {
   }
 
   @Override
+  public Optional<List<String>> ownersOf(String keyset) {
+    String suffix = "/" + keyset;
+    return Optional.of(
+        file.read().documents().keySet().stream()
+            .filter(each -> each.endsWith(suffix))
+            .map(each -> each.substring(0, each.length() - suffix.length()))
+            .toList());
+  }
+
+  @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     String name = keyset.toString();
-    if (expectedGeneration == 0) {
-      warnOfOtherOwners(keyset);
-    }
     return file.update(
         contents -> {
           Document held = contents.document(name);
@@ -62,28 +65,6 @@ final class FileKeysetStore implements ListingKeysetStore {
           Document next = new Document(content, generation + 1, now);
           return new Change<>(contents.with(name, next), stored(next, now));
         });
-  }
-
-  /** One application uses a store, so another owner is usually its former name. */
-  private void warnOfOtherOwners(KeysetId keyset) {
-    if (keyset.name().contains(".")) {
-      return; // a document next to a keyset
-    }
-    String suffix = "/" + keyset.name();
-    file.read().documents().keySet().stream()
-        .filter(each -> each.endsWith(suffix))
-        .map(each -> each.substring(0, each.length() - suffix.length()))
-        .filter(owner -> !owner.equals(keyset.owner()))
-        .forEach(
-            owner ->
-                logger.warn(
-                    "Keyset {} gets new keys for the owner '{}', but the store has its"
-                        + " keys for the owner '{}'. If spring.application.name has changed,"
-                        + " existing data does not decrypt: set latchkey.owner={}, and restart",
-                    keyset.name(),
-                    keyset.owner(),
-                    owner,
-                    owner));
   }
 
   /**

@@ -122,6 +122,12 @@ public final class FileStore implements Connection, StoreOnDisk {
     return new StoreDirectory(directory).holdsStore();
   }
 
+  /** Returns the key file that a new store would create; empty if it would use an existing one. */
+  public static Optional<Path> keyToCreate(@Nullable Path keyFile, Host host) {
+    return Optional.of(new KeyFiles(keyFile, host, null).locate("new").path())
+        .filter(Files::notExists);
+  }
+
   @Override
   public Path directory() {
     return location().directory();

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Stores keyset documents in one table, one row per document.
@@ -87,9 +88,23 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
             });
   }
 
-  /** A replica may lag behind the primary, so that its versions are not used. */
   @Override
   public Optional<DocumentVersions> versions(String owner) {
+    // case may not matter to the database
+    return versions(owner.replace("_", "!_") + "/%", keyset -> keyset.startsWith(owner + "/"));
+  }
+
+  @Override
+  public Optional<List<String>> ownersOf(String keyset) {
+    return versions("%/" + keyset, name -> name.endsWith("/" + keyset))
+        .map(all -> all.newest().keySet().stream().map(KeysetId::owner).toList());
+  }
+
+  /**
+   * Returns the versions of the documents whose names match a pattern of SQL and a condition. A
+   * replica may lag behind the primary, so that its versions are not used.
+   */
+  private Optional<DocumentVersions> versions(String pattern, Predicate<String> condition) {
     return sql()
         .read(
             connection -> {
@@ -97,7 +112,7 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
                 return Optional.empty();
               }
               try (PreparedStatement select = sql().prepare(connection, VERSIONS)) {
-                select.setString(1, owner.replace("_", "!_") + "/%");
+                select.setString(1, pattern);
                 ResultSet row = select.executeQuery();
                 Map<KeysetId, Version> newest = new HashMap<>();
                 Instant readAt = null;
@@ -107,10 +122,10 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
                   }
                   readAt = sql().dialect().instant(row, 1);
                   String name = row.getString(5);
-                  if (name.startsWith(
-                      owner + "/")) { // the header has none, and case may not matter
+                  if (condition.test(name)) {
+                    int slash = name.indexOf('/');
                     newest.put(
-                        new KeysetId(owner, name.substring(owner.length() + 1)),
+                        new KeysetId(name.substring(0, slash), name.substring(slash + 1)),
                         new Version(row.getLong(3), sql().dialect().instant(row, 4)));
                   }
                 }

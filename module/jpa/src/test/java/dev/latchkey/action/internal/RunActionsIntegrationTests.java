@@ -362,6 +362,7 @@ class RunActionsIntegrationTests {
         .properties(
             "spring.config.name=none",
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "spring.datasource.url=" + schema.url(),
             "spring.datasource.username=" + schema.user(),
             "spring.datasource.hikari.minimum-idle=1",

@@ -255,6 +255,7 @@ class AgentIntegrationTests {
         .web(WebApplicationType.NONE)
         .properties(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.vault.uri=http://127.0.0.1:" + port,
             "latchkey.vault.authentication=none");
   }

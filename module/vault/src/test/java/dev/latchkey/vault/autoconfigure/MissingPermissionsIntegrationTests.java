@@ -99,6 +99,7 @@ class MissingPermissionsIntegrationTests {
             .initializers(asking)
             .run(
                 "--spring.application.name=shop",
+                "--latchkey.owner=shop",
                 "--latchkey.vault.uri=" + server.uri(),
                 "--latchkey.vault.token=" + server.token(server.policy(granted)))) {
       assertThat(actions).singleElement().asString().contains(policy.formatted(kv, "other"));
@@ -114,6 +115,7 @@ class MissingPermissionsIntegrationTests {
         .run(
             Stream.of(
                     "spring.application.name=shop",
+                    "latchkey.owner=shop",
                     "latchkey.vault.uri=" + server.uri(),
                     "latchkey.vault.token=" + server.token(server.policy(policy)),
                     "latchkey.store.vault.mount=" + kv,

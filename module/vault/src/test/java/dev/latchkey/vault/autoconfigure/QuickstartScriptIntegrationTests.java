@@ -99,6 +99,7 @@ final class QuickstartScriptIntegrationTests {
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=quickstart",
+            "latchkey.owner=quickstart",
             "latchkey.vault.uri=" + uri,
             "latchkey.vault.token-file=" + token,
             "latchkey.keysets.orders.template=AES256_GCM",

@@ -268,6 +268,7 @@ final class SharingIntegrationTests {
         .web(WebApplicationType.NONE)
         .properties(
             "spring.application.name=" + name,
+            "latchkey.owner=" + name,
             "latchkey.vault.uri=" + server.uri(),
             "latchkey.vault.token=" + token,
             "latchkey.store.vault.mount=" + mount,

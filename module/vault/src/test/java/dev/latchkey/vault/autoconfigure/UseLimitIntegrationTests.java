@@ -150,6 +150,7 @@ final class UseLimitIntegrationTests {
         .web(WebApplicationType.NONE)
         .properties(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "management.endpoints.web.exposure.include=rotation",
             "latchkey.vault.uri=" + server.uri())
         .properties(Stream.concat(login.stream(), Stream.of(properties)).toArray(String[]::new))

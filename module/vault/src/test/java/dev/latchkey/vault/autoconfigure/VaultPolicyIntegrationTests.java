@@ -501,6 +501,7 @@ final class VaultPolicyIntegrationTests {
             sign(context);
           },
           "spring.application.name=reports",
+          "latchkey.owner=reports",
           "latchkey.keysets.receipts.owner=shop",
           "latchkey.keysets.receipts.access=read");
     }
@@ -513,6 +514,7 @@ final class VaultPolicyIntegrationTests {
             verifyAll(context);
           },
           "spring.application.name=auditor",
+          "latchkey.owner=auditor",
           "latchkey.keysets.receipts.owner=shop",
           "latchkey.keysets.receipts.access=public");
     }
@@ -540,6 +542,7 @@ final class VaultPolicyIntegrationTests {
     private String[] properties(String token) {
       return new String[] {
         "spring.application.name=shop",
+        "latchkey.owner=shop",
         "latchkey.vault.uri=" + (hashiCorp == null ? server.uri() : hashiCorp.uri()),
         "latchkey.vault.namespace=" + namespace,
         "latchkey.vault.token=" + token,

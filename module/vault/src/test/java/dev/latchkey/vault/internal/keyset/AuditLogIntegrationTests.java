@@ -95,6 +95,7 @@ final class AuditLogIntegrationTests {
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=shop",
+            "latchkey.owner=shop",
             "latchkey.vault.uri=" + proxy.uri(),
             "latchkey.vault.token=" + server.token(policy),
             "latchkey.store.vault.mount=" + mount,

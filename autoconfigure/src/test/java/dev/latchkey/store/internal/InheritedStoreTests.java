@@ -1,0 +1,112 @@
+package dev.latchkey.store.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.store.Backend;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+class InheritedStoreTests {
+
+  private static final String ADDRESS = "https://vault.example.org";
+
+  private final MockEnvironment environment = new MockEnvironment();
+
+  @ParameterizedTest
+  @CsvSource({
+    "vault.uri=ADDRESS,             vault",
+    "vault.uri=${VAULT_ADDR},       vault",
+    "kms.type=bean,                 jdbc",
+    "store.file.directory=/var/lib, file"
+  })
+  void refusesTheMemoryStoreBelowTheSettingOfAnotherStore(String prod, String type) {
+    files("store.type=memory keysets.orders.template=AES256_GCM", prod);
+
+    assertThatThrownBy(() -> Backend.create(environment))
+        .hasMessageStartingWith("Keys would be lost at each restart")
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).contains("    latchkey.store.type=" + type));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vault.uri=ADDRESS,                   store.type=memory",
+    "store.type=memory vault.uri=ADDRESS, owner=shop",
+    "store.type=memory vault.uri=ADDRESS, vault.uri=",
+    "store.type=memory keysets.orders.template=AES256_GCM, kms.type=memory"
+  })
+  void opensTheMemoryStoreThatWasChosenOnPurpose(String main, String prod) {
+    files(main, prod);
+
+    try (Backend backend = Backend.create(environment)) {
+      assertThat(backend.isInMemory()).isTrue();
+    }
+  }
+
+  @Test
+  void refusesTheMemoryStoreBelowAVariableExceptInATest() {
+    files("store.type=memory", "owner=shop");
+    addressFromVariable();
+    assertThatThrownBy(() -> Backend.create(environment)).hasMessageContaining("vault.uri is set");
+
+    environment.getPropertySources().addLast(new MapPropertySource(InMemory.TEST_SOURCE, Map.of()));
+    assertThatNoException().isThrownBy(() -> Backend.create(environment).close());
+  }
+
+  @Test
+  void refusesTheEmbeddedStoreOfDevelopersBelowTheAddressOfAServer() {
+    files("store.type=file store.file.directory=/home/me/keys", "vault.uri=ADDRESS");
+
+    assertThatThrownBy(() -> InheritedStore.refuseEmbedded(environment))
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).contains("    latchkey.store.type=vault"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "owner=shop,      store.type=file vault.uri=ADDRESS",
+    "store.type=file, store.file.directory=/var/lib vault.uri=ADDRESS"
+  })
+  void acceptsTheEmbeddedStoreOfAServerWithSecretsInVault(String main, String prod) {
+    files(main, prod);
+    assertThatNoException().isThrownBy(() -> InheritedStore.refuseEmbedded(environment));
+
+    addressFromVariable();
+    assertThatNoException().isThrownBy(() -> InheritedStore.refuseEmbedded(environment));
+  }
+
+  private void files(String main, String prod) {
+    environment.getPropertySources().addLast(file("prod", prod));
+    environment.getPropertySources().addLast(file("main", main));
+  }
+
+  private static OriginTrackedMapPropertySource file(String name, String lines) {
+    return new OriginTrackedMapPropertySource(
+        name,
+        Stream.of(lines.replace("ADDRESS", ADDRESS).split(" "))
+            .map(line -> line.split("=", 2))
+            .collect(Collectors.toMap(it -> "latchkey." + it[0], it -> it[1])));
+  }
+
+  private void addressFromVariable() {
+    environment
+        .getPropertySources()
+        .addFirst(
+            new SystemEnvironmentPropertySource(
+                "systemEnvironment", Map.of("LATCHKEY_VAULT_URI", ADDRESS)));
+  }
+}
