@@ -25,9 +25,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 public final class HiddenReferences {
 
-  /** The profiles for which {@code migrate} advises a comparison by hand. */
-  public static final Set<String> QUIET_PROFILES = Set.of("dev", "development", "local", "test");
-
   private static final Logger logger = LoggerFactory.getLogger(HiddenReferences.class);
 
   private final ConfigurableEnvironment environment;

@@ -8,7 +8,6 @@ import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.migrate.internal.EnvFile.Variable;
 import dev.latchkey.command.migrate.internal.VariableUses.Use;
-import dev.latchkey.env.internal.raw.HiddenReferences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -277,11 +276,6 @@ final class MovedVariables {
           Remove the variables only from this application, since others may still need them, and keep a copy for
           rollbacks. With Docker Compose, also remove their lines under 'environment': an empty variable fails startup.
           """);
-      if (HiddenReferences.QUIET_PROFILES.contains(profile)) {
-        text.append(
-            "The profile %s counts as development, so nothing is compared. Compare the values yourself.\n"
-                .formatted(profile));
-      }
       if (!supply("spring.profiles.active")) {
         text.append(
             """
