@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
@@ -28,6 +27,7 @@ import org.apache.maven.project.DefaultDependencyResolutionRequest;
 import org.apache.maven.project.DependencyResolutionException;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
+import org.codehaus.plexus.util.cli.CommandLineUtils;
 import org.eclipse.aether.SessionData;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.graph.DependencyNode;
@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one subcommand of {@code latchkey} for the project. */
 abstract class CommandMojo extends AbstractMojo {
-
-  private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
   private static final String GROUP = "dev.latchkey";
 
@@ -86,12 +84,7 @@ abstract class CommandMojo extends AbstractMojo {
 
   @Override
   public void execute() throws MojoFailureException {
-    List<String> given =
-        ARGUMENT
-            .matcher(args == null ? "" : args)
-            .results()
-            .map(each -> each.group(each.group(3) != null ? 3 : each.group(1) != null ? 1 : 2))
-            .toList();
+    List<String> given = split(args == null ? "" : args);
     Path project = Path.of(String.valueOf(directory));
     Optional<String> named = value("--project", given);
     Reactor modules = new Reactor(reactor, layout(given), Build.in(project), given);
@@ -106,6 +99,16 @@ abstract class CommandMojo extends AbstractMojo {
       return;
     }
     requireSuccess(run(named.map(Path::of).orElse(project), null, given));
+  }
+
+  /** In a POM, the arguments can be on several lines. */
+  static List<String> split(String arguments) throws MojoFailureException {
+    try {
+      return List.of(CommandLineUtils.translateCommandline(arguments.replaceAll("\\s", " ")));
+    } catch (Exception ex) { // its message quotes the arguments
+      throw new MojoFailureException(
+          "A quote in -Dargs is not closed. Put an argument with an apostrophe between double quotes.");
+    }
   }
 
   /** On the command line, Maven calls a goal that needs no project for the first module only. */

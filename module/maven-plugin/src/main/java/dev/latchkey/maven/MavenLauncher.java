@@ -68,13 +68,13 @@ record MavenLauncher(String maven, Path directory) implements Launcher {
     }
   }
 
+  /** Quotes an argument so that {@link CommandMojo#split} returns it. */
   private static String quoted(String argument) {
-    if (argument.matches("[^\\s\"']\\S*")) {
+    if (argument.matches("[^\\s\"']+")) {
       return argument;
     }
     // PowerShell drops double quotes within an argument of mvn.cmd
     boolean prefersSingle = File.separatorChar == '\\' && !argument.contains("'");
-    String quote = prefersSingle || argument.contains("\"") ? "'" : "\"";
-    return quote + argument + quote;
+    return prefersSingle ? "'" + argument + "'" : '"' + argument.replace("\"", "\"'\"'\"") + '"';
   }
 }

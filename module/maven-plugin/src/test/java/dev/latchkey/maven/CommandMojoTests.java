@@ -3,6 +3,7 @@ package dev.latchkey.maven;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -107,6 +108,34 @@ class CommandMojoTests {
     assertThat(output.getOut())
         .contains("spring.mail.password: ${vault@secret/shop/prod#SPRING_MAIL_PASSWORD}")
         .contains("--env-file " + captured(quoted(file)));
+  }
+
+  @Test
+  void keepsTheSpacesInAQuotedValueOfAnOption() throws Exception {
+    Path file = project.resolve("my policies/shop.hcl");
+
+    run(new PolicyMojo(), "\n\t--output=" + quoted(file) + "\n  ");
+
+    assertThat(file).content().contains("latchkey/shop/orders");
+  }
+
+  @Test
+  void splitsEachQuotedWordOfItsAdviceAsItWas() throws Exception {
+    for (String word :
+        ON_WINDOWS ? List.of("a b") : List.of("it's", "a b", "a\\", "it's \"a\" b\"")) {
+      String last =
+          lastWord(new MavenLauncher("mvn", project).command(List.of("secret", word, "x")));
+
+      assertThat(CommandMojo.split(last.substring("-Dargs=".length()))).containsExactly(word, "x");
+    }
+  }
+
+  @Test
+  void refusesAnOpenQuoteWithoutShowingTheArguments() {
+    assertThatThrownBy(() -> run(new SecretMojo(), "put secret/db key=can'ary"))
+        .hasMessageContaining("quote in -Dargs is not closed")
+        .hasMessageNotContaining("ary")
+        .hasNoCause();
   }
 
   @Test
