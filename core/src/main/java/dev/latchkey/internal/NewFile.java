@@ -45,10 +45,7 @@ public final class NewFile {
       throw new LatchkeyException(
           file + " exists, and Latchkey does not overwrite it", "Choose another name.", ex);
     } catch (IOException ex) {
-      throw new LatchkeyException(
-          "Cannot write %s (%s)".formatted(file, ex.getClass().getSimpleName()),
-          "Choose a directory that exists, is writable and has free space.",
-          ex);
+      throw FileErrors.notWritten(file, ex);
     }
     try (FileChannel directory = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
       directory.force(true);

@@ -9,6 +9,7 @@ import dev.latchkey.command.internal.ProjectSealedFile;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Sibling;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
 import dev.latchkey.sealed.internal.MasterKeys;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -39,12 +39,17 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     MasterKey key = ofSibling(target).orElseGet(MasterKey::generate);
     if (SecretStore.sealed.isNamedIn(environment)) {
       ProjectSealedFile sealed = project.sealed(environment);
-      prepare(sealed);
-      save(key, target);
-      SealedFileWriter.create(sealed.file(), key);
+      requireNew(sealed);
+      Changes.allOrNone(
+          changes -> {
+            save(key, target, changes);
+            changes.create(sealed.file(), () -> SealedFileWriter.create(sealed.file(), key));
+          });
+      report(key, target);
       console.line("Created the %s. Commit it.", sealed.description());
     } else if (wrapsKeysets(environment)) {
-      save(key, target);
+      Changes.allOrNone(changes -> save(key, target, changes));
+      report(key, target);
     } else {
       throw new LatchkeyException(
           "The configuration sets neither latchkey.sealed-file nor latchkey.kms.type=master-key",
@@ -71,14 +76,16 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     old.requireKey();
     MasterKey key =
         ofSibling(target).filter(it -> !it.id().equals(old.keyId())).orElseGet(MasterKey::generate);
-    SealedFile rekeyed =
-        SealedFileWriter.update(
-            sealed.file(),
-            current -> {
-              SealedFile next = current.rekeyed(old.keys(), key);
-              save(key, target);
-              return next;
-            });
+    Changes.allOrNone(
+        changes ->
+            SealedFileWriter.update(
+                sealed.file(),
+                current -> {
+                  SealedFile next = current.rekeyed(old.keys(), key);
+                  save(key, target, changes);
+                  return next;
+                }));
+    report(key, target);
     console.line("The %s now needs this key. Next:", sealed.description());
     siblingsWith(old.keyId())
         .forEach(
@@ -95,7 +102,7 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     console.line(
         "- Restart with %s alone. Keep %s offline, for older jars and dumps.",
         key.id(), old.keyId());
-    nameExposedSecrets(rekeyed);
+    nameExposedSecrets(SealedFile.read(sealed.file()));
     if (wrapsKeysets(environment)) {
       console.line(
           "If the old master key is compromised, so are the keysets. After the rewrap, run the jar with --latchkey.action=compromise --latchkey.all-keysets=true.");
@@ -115,16 +122,12 @@ record NewMasterKey(Project project, Console console, String keyFile) {
         "Do not change a pepper, which is part of stored hashes, unless the application can use both values.");
   }
 
-  private void prepare(ProjectSealedFile sealed) throws IOException {
+  private void requireNew(ProjectSealedFile sealed) {
     if (Files.exists(sealed.file())) {
       throw new LatchkeyException(
           "The %s exists, and has a master key".formatted(sealed.description()),
           "Nothing was written. To replace the key, run `%s`. If the key is lost, delete the file, repeat this command, and recover from a backup."
               .formatted(command("rekey")));
-    }
-    Path directory = Objects.requireNonNull(sealed.file().getParent());
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
     }
   }
 
@@ -150,12 +153,17 @@ record NewMasterKey(Project project, Console console, String keyFile) {
         .toList();
   }
 
-  private void save(MasterKey key, Path target) {
+  private void save(MasterKey key, Path target, Changes changes) {
+    if (siblingsWith(key.id()).isEmpty()) {
+      changes.create(target, () -> key.save(target));
+    }
+  }
+
+  private void report(MasterKey key, Path target) {
     if (!siblingsWith(key.id()).isEmpty()) {
       console.line("Using the shared master key %s in %s.", key.id(), target);
       return;
     }
-    key.save(target);
     console.line("Wrote the master key %s to %s.", key.id(), target);
     console.line(
         "Save it in a password manager. If you lose it, only a backup recovers your data.");

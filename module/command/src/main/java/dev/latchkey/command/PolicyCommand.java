@@ -7,9 +7,9 @@ import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +70,8 @@ final class PolicyCommand implements Callable<Integer> {
     if (output == null) {
       console.print(policy);
     } else {
-      Path directory = output.toAbsolutePath().getParent();
-      if (directory != null && !Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
-      }
-      Files.writeString(output, policy);
+      Path file = output;
+      Changes.allOrNone(changes -> changes.overwrite(file, policy));
     }
     return 0;
   }

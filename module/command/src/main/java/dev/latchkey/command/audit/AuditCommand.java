@@ -8,6 +8,7 @@ import dev.latchkey.command.internal.ApplicationResources;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Finding;
@@ -16,7 +17,6 @@ import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.internal.Printable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -113,7 +113,7 @@ public final class AuditCommand implements Callable<Integer> {
               rules,
               progress);
       if (writeBaseline) {
-        Baseline.write(directory.resolve(BASELINE), scan.hits());
+        save(directory.resolve(BASELINE), Baseline.text(scan.hits()));
       }
       audit = audit(directory, scan, progress);
     }
@@ -123,7 +123,7 @@ public final class AuditCommand implements Callable<Integer> {
     if (output == null) {
       console.print(format.render(audit));
     } else {
-      Files.writeString(output, format.render(audit));
+      save(output, format.render(audit));
     }
     boolean fails =
         (failOnFindings && !audit.findings().isEmpty())
@@ -152,6 +152,10 @@ public final class AuditCommand implements Callable<Integer> {
   }
 
   /** Keeps a text out of a report that a program reads. */
+  private static void save(Path file, String text) throws IOException {
+    Changes.allOrNone(changes -> changes.overwrite(file, text));
+  }
+
   private void tell(String text) {
     if (format == Report.TABLE || output != null) {
       console.line("%s", text);

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.springframework.util.PlaceholderResolutionException;
  * Says why a subcommand failed. Messages of Spring and of drivers can quote a property, and so a
  * secret: none of them is printed.
  */
-final class Failures {
+public final class Failures {
 
   private Failures() {}
 
@@ -36,7 +37,7 @@ final class Failures {
   }
 
   /** Returns the explanation of a failure, or empty for a defect of the command. */
-  static Optional<LatchkeyException> explained(Throwable ex) {
+  public static Optional<LatchkeyException> explained(Throwable ex) {
     return cause(ex, LatchkeyException.class)
         .or(
             () ->
@@ -85,10 +86,7 @@ final class Failures {
     }
     return new LatchkeyException(
         ex instanceof FileSystemException file
-            ? "Cannot access %s (%s)"
-                .formatted(
-                    file.getFile(),
-                    Objects.requireNonNullElse(file.getReason(), ex.getClass().getSimpleName()))
+            ? "Cannot access %s (%s)".formatted(file.getFile(), FileErrors.reason(ex))
             : "Cannot read or write a file (%s)".formatted(ex),
         "Check the path, the permissions and the encoding of the file.");
   }

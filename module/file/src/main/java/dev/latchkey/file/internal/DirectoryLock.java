@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -138,7 +139,7 @@ final class DirectoryLock implements AutoCloseable {
         channel.close();
       } catch (IOException ex) {
         throw new StoreUnavailableException(
-            "Lock on %s cannot be released: %s".formatted(directory, StoreDirectory.reason(ex)),
+            "Lock on %s cannot be released: %s".formatted(directory, FileErrors.reason(ex)),
             "It is released when the process ends.",
             ex);
       } finally {
@@ -168,7 +169,7 @@ final class DirectoryLock implements AutoCloseable {
       }
     } catch (IOException ex) {
       throw new StoreUnavailableException(
-          "%s cannot be locked: %s".formatted(directory, StoreDirectory.reason(ex)),
+          "%s cannot be locked: %s".formatted(directory, FileErrors.reason(ex)),
           "Set latchkey.store.file.directory to a directory on a local file system.",
           ex);
     }

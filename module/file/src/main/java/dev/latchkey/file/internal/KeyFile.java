@@ -4,6 +4,7 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
@@ -80,7 +81,7 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
       return Optional.of(key);
     } catch (IOException ex) {
       throw new LatchkeyException(
-          "Key file %s cannot be read: %s".formatted(path, StoreDirectory.reason(ex)),
+          "Key file %s cannot be read: %s".formatted(path, FileErrors.reason(ex)),
           "Make it readable only by the application's user.",
           ex);
     }
@@ -118,7 +119,7 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
           ex);
     } catch (IOException ex) {
       throw new LatchkeyException(
-          "Key file %s cannot be created: %s".formatted(path, StoreDirectory.reason(ex)),
+          "Key file %s cannot be created: %s".formatted(path, FileErrors.reason(ex)),
           "Make its directory writable by the application's user, or set latchkey.store.file.key to the"
               + " absolute path of a file in another directory.",
           ex);

@@ -6,10 +6,9 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.internal.BusyFiles.StillOpenException;
+import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -86,7 +85,7 @@ record StoreDirectory(Path path) {
       return Files.readAllBytes(storeFile());
     } catch (NoSuchFileException ex) {
       throw new StoreUnavailableException(
-          "%s cannot be read: %s".formatted(storeFile(), reason(ex)), IF_REMOVED, ex);
+          "%s cannot be read: %s".formatted(storeFile(), FileErrors.reason(ex)), IF_REMOVED, ex);
     } catch (IOException ex) {
       throw unavailable("read", ex);
     }
@@ -166,7 +165,7 @@ record StoreDirectory(Path path) {
           "Store less data, or raise the limit: `ulimit -f`.");
     }
     return new StoreUnavailableException(
-        "%s cannot be %s: %s".formatted(storeFile(), verb, reason(cause)),
+        "%s cannot be %s: %s".formatted(storeFile(), verb, FileErrors.reason(cause)),
         (cause instanceof StillOpenException ? StillOpenException.ACTION : "Check the file system.")
             + " Nothing was created or replaced.",
         cause);
@@ -175,22 +174,9 @@ record StoreDirectory(Path path) {
   private static LatchkeyException notWritable(Path path, @Nullable IOException cause) {
     return new LatchkeyException(
         "The embedded store's directory %s is not writable%s"
-            .formatted(path, cause == null ? "" : ": " + reason(cause)),
+            .formatted(path, cause == null ? "" : ": " + FileErrors.reason(cause)),
         "Make it writable by the application's user, or set latchkey.store.file.directory to"
             + " another directory.",
         cause);
-  }
-
-  static String reason(IOException ex) {
-    if (ex instanceof NoSuchFileException) {
-      return "no such file";
-    }
-    if (ex instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    if (ex instanceof FileSystemException fileSystem && fileSystem.getReason() != null) {
-      return fileSystem.getReason();
-    }
-    return String.valueOf(ex.getMessage());
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.BusyFiles;
-import dev.latchkey.internal.BusyFiles.StillOpenException;
+import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.NewFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -59,19 +59,11 @@ public final class SealedFileWriter {
           BusyFiles.deleteIfExists(lock);
         }
       }
-    } catch (StillOpenException ex) {
-      throw new LatchkeyException(
-          "The sealed file %s cannot be written: %s".formatted(file, ex.getReason()),
-          "Nothing was changed. " + StillOpenException.ACTION,
-          ex);
     } catch (IOException ex) {
-      throw Files.notExists(file)
-          ? SealedLocation.unreadable(file.toString(), ex)
-          : new LatchkeyException(
-              "The sealed file %s cannot be written (%s)"
-                  .formatted(file, ex.getClass().getSimpleName()),
-              "Nothing was changed. Check that its directory is writable and has free space.",
-              ex);
+      if (Files.notExists(file)) {
+        throw SealedLocation.unreadable(file.toString(), ex);
+      }
+      throw FileErrors.notWritten("The sealed file " + file, ex);
     }
   }
 

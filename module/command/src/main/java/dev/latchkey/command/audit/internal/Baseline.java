@@ -71,12 +71,11 @@ public final class Baseline {
     return remaining;
   }
 
-  public static void write(Path file, List<Hit> hits) throws IOException {
-    Files.writeString(
-        file,
-        hits.stream()
-            .map(each -> Printable.inJavaNotation(each.file() + " " + property(each)) + "\n")
-            .collect(Collectors.joining("", HEADER, "")));
+  /** Returns the text of a file that accepts some findings. */
+  public static String text(List<Hit> hits) {
+    return hits.stream()
+        .map(each -> Printable.inJavaNotation(each.file() + " " + property(each)) + "\n")
+        .collect(Collectors.joining("", HEADER, ""));
   }
 
   /** Accepting a secret in a comment does not accept it as a setting. */

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -172,15 +173,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     if (!summarizes) {
       printHeldBack();
     }
-    if (migration != null) {
-      save(outcome.next(), migration, environment);
-    } else if (outcome.next() != null && !withH2 && hasH2Too(environment)) {
-      console.line(
-          "%nH2 is among the dependencies. To save the statements for H2 too, add --with-h2 --migration FILE.");
-    }
-    if (!outcome.properties().isEmpty()) {
-      new MissingProperties(outcome.properties(), console).handle(project, writeProperties);
-    }
+    Changes.allOrNone(changes -> write(outcome, environment, changes));
     if (summarizes) {
       heldBack.clear();
       console.line("");
@@ -222,7 +215,23 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     return rollout.encrypt(ofStore);
   }
 
-  private void save(@Nullable MigrationFile next, Path file, ConfigurableEnvironment environment)
+  /** Saves the migration and adds the properties, or says how to. */
+  private void write(Rollout.Outcome outcome, ConfigurableEnvironment environment, Changes changes)
+      throws IOException {
+    if (migration != null) {
+      save(outcome.next(), migration, environment, changes);
+    } else if (outcome.next() != null && !withH2 && hasH2Too(environment)) {
+      console.line(
+          "%nH2 is among the dependencies. To save the statements for H2 too, add --with-h2 --migration FILE.");
+    }
+    if (!outcome.properties().isEmpty()) {
+      new MissingProperties(outcome.properties(), console, changes)
+          .handle(project, writeProperties);
+    }
+  }
+
+  private void save(
+      @Nullable MigrationFile next, Path file, ConfigurableEnvironment environment, Changes changes)
       throws IOException {
     if (next == null) {
       console.line("%nNo statement can run now, so %s was not created.", file);
@@ -230,10 +239,10 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
     Path path = project.directory().resolve(file).normalize();
     if (withH2) {
-      new H2Migration(project, environment, console, writeProperties).save(next, path);
+      new H2Migration(project, environment, console, writeProperties, changes).save(next, path);
       return;
     }
-    next.save(path);
+    NewMigration.save(next.files(path), changes);
     console.line("%nSaved to %s: %s", file, next.purpose());
     if (hasH2Too(environment)) {
       console.line(

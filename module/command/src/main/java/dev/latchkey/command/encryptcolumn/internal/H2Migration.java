@@ -8,6 +8,7 @@ import dev.latchkey.command.encryptcolumn.internal.FlywayLocations.Layout;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.fields.internal.rollout.MigrationFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ record H2Migration(
     Project project,
     ConfigurableEnvironment environment,
     Console console,
-    boolean writesProperties) {
+    boolean writesProperties,
+    Changes changes) {
 
   private static final String VERSIONED = "V\\d.*__.*";
 
@@ -45,7 +47,7 @@ record H2Migration(
     if (isForFlyway(file, libraries.hasInAnyScope("flyway"), hasLiquibase)) {
       saveForFlyway(migration, file, vendor(libraries));
     } else if (hasLiquibase || shown(file).contains("changelog")) {
-      migration.saveForBoth(file);
+      NewMigration.save(migration.filesForBoth(file), changes);
       console.line("%nSaved to %s: %s", shown(file), migration.purpose());
       console.line(
           "The file has a second changeset for H2. Liquibase runs only the one for its database.");
@@ -70,8 +72,8 @@ record H2Migration(
 
   private void saveBoth(MigrationFile migration, Path file, Path ofH2) throws IOException {
     requireNew(Stream.of(file, ofH2).filter(Files::exists).findFirst());
-    migration.save(file);
-    migration.saveForH2(ofH2);
+    NewMigration.save(migration.files(file), changes);
+    NewMigration.save(migration.filesForH2(ofH2), changes);
     console.line("%nSaved to %s: %s", shown(file), migration.purpose());
     console.line("Saved to %s: the same migration for H2.", shown(ofH2));
   }
@@ -150,7 +152,7 @@ record H2Migration(
     lacking.removeIf(each -> known.contains(each.locations(), location));
     Collections.reverse(lacking);
     for (LocationsSetting each : lacking) {
-      if (writesProperties && each.append(location)) {
+      if (writesProperties && each.append(location, changes)) {
         console.line("Added %s to %s in %s.", location, PROPERTY, each.file());
       } else {
         console.line(
@@ -168,7 +170,8 @@ record H2Migration(
       console.line("Add %s to the variable SPRING_FLYWAY_LOCATIONS of each deployment.", location);
     }
     MissingProperties missing =
-        new MissingProperties(Map.of(PROPERTY, FlywayLocations.DEFAULT + "," + location), console);
+        new MissingProperties(
+            Map.of(PROPERTY, FlywayLocations.DEFAULT + "," + location), console, changes);
     if (settings.stream().noneMatch(this::isForAllProfiles)) {
       missing.handle(project, writesProperties);
     } else {

@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.edit.ListProperty;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
@@ -80,8 +81,8 @@ record LocationsSetting(TextFile file, List<Setting> elements, boolean isConditi
    *
    * @return false if the value is written in a way that this cannot continue
    */
-  boolean append(String location) throws IOException {
-    return new ListProperty(file, PROPERTY, elements).append(location);
+  boolean append(String location, Changes changes) throws IOException {
+    return new ListProperty(file, PROPERTY, elements).append(location, changes);
   }
 
   private boolean isList() {

@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.Set;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** The properties that follow from the annotations, and that every environment needs. */
-record MissingProperties(Map<String, String> values, Console console) {
+record MissingProperties(Map<String, String> values, Console console, Changes changes) {
 
   /** Adds them to the project, or prints them. */
   void handle(Project project, boolean writes) throws IOException {
@@ -33,7 +34,7 @@ record MissingProperties(Map<String, String> values, Console console) {
       return;
     }
     if (writes) {
-      files.write();
+      changes.write(files.files());
     }
     printBelow((writes ? "Added to " : "Add to ") + names(files, project));
   }
@@ -55,13 +56,14 @@ record MissingProperties(Map<String, String> values, Console console) {
       }
       files.check();
     } catch (LatchkeyException ex) {
+      changes.keep();
       printBelow("Add these properties to the main configuration file");
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),
           "Add the properties above yourself. A migration that was saved is complete.",
           ex);
     }
-    files.write();
+    changes.write(files.files());
     printBelow("Added to " + names(files, project));
   }
 

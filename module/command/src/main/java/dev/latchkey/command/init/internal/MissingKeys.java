@@ -6,6 +6,7 @@ import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.PrivateFiles;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
@@ -79,15 +80,16 @@ final class MissingKeys {
   }
 
   void write() throws IOException {
+    Changes.allOrNone(this::write);
+  }
+
+  void write(Changes changes) throws IOException {
     for (Map.Entry<Path, Writing> each : missing.entrySet()) {
       Path file = each.getKey();
-      if (Files.notExists(file.resolveSibling(""))) {
-        Files.createDirectories(file.resolveSibling(""));
-      }
       if (isEmpty(file)) {
         Files.delete(file);
       }
-      each.getValue().to(file);
+      changes.create(file, () -> each.getValue().to(file));
     }
   }
 

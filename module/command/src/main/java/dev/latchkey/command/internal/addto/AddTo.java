@@ -6,11 +6,11 @@ import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.internal.StandardStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -70,7 +70,7 @@ public final class AddTo implements Callable<Integer> {
     }
     entries.addTo(build);
     List<ChangedFile> files = build.all().stream().flatMap(pom -> pom.changed().stream()).toList();
-    write(files);
+    Changes.allOrNone(it -> it.write(files));
     for (ChangedFile each : files) {
       console.line("Changed %s:", each.file());
       each.diff().stream().distinct().forEach(change -> console.line("  %s", change));
@@ -96,24 +96,5 @@ public final class AddTo implements Callable<Integer> {
               : "For another module that needs Latchkey, run this script with its directory.");
     }
     return 0;
-  }
-
-  /** Writes all files or none. */
-  private static void write(List<ChangedFile> files) throws IOException {
-    for (ChangedFile each : files) {
-      each.check();
-    }
-    List<ChangedFile> written = new ArrayList<>();
-    try {
-      for (ChangedFile each : files) {
-        each.write();
-        written.add(each);
-      }
-    } catch (IOException | LatchkeyException ex) {
-      for (ChangedFile each : written) {
-        each.restore();
-      }
-      throw ex;
-    }
   }
 }

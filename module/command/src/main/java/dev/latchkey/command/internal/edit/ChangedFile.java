@@ -1,11 +1,14 @@
 package dev.latchkey.command.internal.edit;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.internal.BusyFiles;
-import dev.latchkey.internal.BusyFiles.StillOpenException;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,44 +134,25 @@ public record ChangedFile(TextFile file, String text, List<String> diff, boolean
   }
 
   /** Replaces the file in one step. The next run removes what a crash in between leaves. */
-  public void write() throws IOException {
-    if (isNew) {
-      Files.createDirectories(file.path().resolveSibling(""));
-      Files.createFile(file.path());
-    }
-    write(text);
-  }
-
-  public void restore() throws IOException {
-    if (isNew) {
-      Files.delete(file.path());
-    } else {
-      write(file.text());
-    }
-  }
-
-  private void write(String text) throws IOException {
+  void replace(String content) throws IOException {
     Path path = file.path();
     Path temporary = path.resolveSibling("." + path.getFileName() + ".latchkey");
     Files.deleteIfExists(temporary);
-    if (isPosix()) {
-      Files.createFile(
-          temporary,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.setOwner(temporary, Files.getOwner(path));
-    }
-    Files.writeString(temporary, text, file.charset());
-    if (isPosix()) {
-      Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(path));
-    }
     try {
+      if (isPosix()) {
+        Files.createFile(
+            temporary,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.setOwner(temporary, Files.getOwner(path));
+      }
+      Files.writeString(temporary, content, file.charset(), CREATE, WRITE, SYNC);
+      if (isPosix()) {
+        Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(path));
+      }
       BusyFiles.replace(temporary, path);
-    } catch (StillOpenException ex) {
+    } catch (IOException ex) {
       BusyFiles.deleteIfExists(temporary);
-      throw new LatchkeyException(
-          "%s cannot be written: %s".formatted(file, ex.getReason()),
-          StillOpenException.ACTION,
-          ex);
+      throw ex;
     }
   }
 

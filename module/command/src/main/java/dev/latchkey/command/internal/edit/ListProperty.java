@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record ListProperty(TextFile file, String name, List<Setting> elements) {
 
   /** Adds an element at the end. Returns false if the file cannot be changed safely. */
-  public boolean append(String element) throws IOException {
+  public boolean append(String element, Changes changes) throws IOException {
     TextFile now = TextFile.read(file.path().toRealPath(), file.name());
     Optional<LoadedProperties> before = LoadedProperties.of(now, now.text());
     for (String text : candidates(now.text(), element).toList()) {
@@ -24,19 +24,19 @@ public record ListProperty(TextFile file, String name, List<Setting> elements) {
       if (before.isPresent()
           && after.isPresent()
           && before.get().gainOnly(name, element, after.get())) {
-        return write(new ChangedFile(now, text, List.of()));
+        return write(new ChangedFile(now, text, List.of()), changes);
       }
     }
     return false;
   }
 
-  private static boolean write(ChangedFile changed) throws IOException {
+  private static boolean write(ChangedFile changed, Changes changes) throws IOException {
     try {
       changed.check();
     } catch (LatchkeyException ex) {
       return false; // the caller prints the change instead
     }
-    changed.write();
+    changes.write(changed);
     return true;
   }
 

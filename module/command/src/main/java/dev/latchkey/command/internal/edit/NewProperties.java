@@ -150,18 +150,20 @@ public final class NewProperties {
     }
   }
 
+  private final Changes written = new Changes();
+
   public void write() throws IOException {
-    check();
-    for (ChangedFile each : files.values()) {
-      each.write();
-    }
+    written.write(files());
   }
 
   /** Takes back a complete {@link #write()}. */
-  public void restore() throws IOException {
-    for (ChangedFile each : files.values()) {
-      each.restore();
-    }
+  public void restore() {
+    written
+        .undo()
+        .ifPresent(
+            left -> {
+              throw new LatchkeyException(left, "Restore the files from Git.");
+            });
   }
 
   /**

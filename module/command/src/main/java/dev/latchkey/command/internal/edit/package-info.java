@@ -1,7 +1,8 @@
 /**
  * The only writer of a user's configuration. {@link NewProperties} adds properties, {@link Edit}
  * changes one, {@link ListProperty} continues a list, and {@link ChangedFile} replaces the file in
- * one step.
+ * one step. Every subcommand writes its files through {@link Changes}, which takes them back after
+ * a failure.
  *
  * <p>Before a file is written, its edited text is loaded with Spring Boot's own loader ({@link
  * LoadedProperties}). If the application would read a different value than before, as with the YAML

@@ -1,14 +1,14 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Failures;
 import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.SecretFields;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,13 +23,7 @@ public final class Migration {
 
   private final @Nullable SecretSource store;
   private final Consumer<String> progress;
-  private final Deque<Step> undo = new ArrayDeque<>();
-
-  /** Writes to the store or to a file. */
-  private interface Step {
-
-    void run() throws IOException;
-  }
+  private final Changes changes = new Changes();
 
   /**
    * @param store null if no secret moves
@@ -52,8 +46,7 @@ public final class Migration {
         writeSecrets(plan, Objects.requireNonNull(store));
       }
       for (ChangedFile each : plan.files()) {
-        each.write();
-        undo.push(each::restore);
+        changes.write(each);
         progress.accept("Changed %s".formatted(each.file()));
       }
       plan.confirm();
@@ -68,7 +61,7 @@ public final class Migration {
     for (Write each : writes) {
       if (!each.fields().equals(each.previous())) {
         store.write(each.path(), each.fields(), each.version());
-        undo.push(() -> store.write(each.path(), each.previous(), each.version() + 1));
+        changes.undoWith(() -> store.write(each.path(), each.previous(), each.version() + 1));
         progress.accept("Wrote %s".formatted(each.path()));
       }
     }
@@ -115,34 +108,19 @@ public final class Migration {
   }
 
   private LatchkeyException undone(Exception cause) {
-    String result =
-        undo.isEmpty() ? "Nothing was changed." : "The changes before that were undone.";
-    List<String> left = new ArrayList<>();
-    while (!undo.isEmpty()) {
-      try {
-        undo.pop().run();
-      } catch (IOException | RuntimeException ex) {
-        left.add(
-            ex instanceof LatchkeyException failure
-                ? String.valueOf(failure.getMessage())
-                : ex.getClass().getSimpleName());
-      }
-    }
-    String action =
-        cause instanceof LatchkeyException failure
-            ? failure.action()
-            : "Check the permissions of the files.";
-    String message =
-        cause instanceof LatchkeyException
-            ? String.valueOf(cause.getMessage())
-            : "A file could not be written: " + cause.getClass().getSimpleName();
+    String done =
+        changes.isEmpty() ? "Nothing was changed." : "The changes before that were undone.";
+    String result = changes.undo().map(left -> left + " No secret was lost.").orElse(done);
+    LatchkeyException failure =
+        Failures.explained(cause)
+            .orElseGet(
+                () ->
+                    new LatchkeyException(
+                        "The migration failed: " + cause.getClass().getSimpleName(),
+                        "Check the configuration files."));
     return new LatchkeyException(
-        message,
-        left.isEmpty()
-            ? "%s\n\n%s Run the command again afterwards.".formatted(action, result)
-            : action
-                + "\n\nNot everything could be undone (%s). No secret was lost: run the command again afterwards."
-                    .formatted(String.join("; ", left)),
+        String.valueOf(failure.getMessage()),
+        "%s\n\n%s Run the command again afterwards.".formatted(failure.action(), result),
         cause);
   }
 }

@@ -37,7 +37,7 @@ class ListPropertyTests {
     List<Setting> elements =
         file.settings().stream().filter(it -> it.name().startsWith("list")).toList();
 
-    assertThat(new ListProperty(file, "list", elements).append("db/{vendor}"))
+    assertThat(new ListProperty(file, "list", elements).append("db/{vendor}", new Changes()))
         .isEqualTo(!before.equals(after));
 
     assertThat(Files.readString(path)).isEqualTo(after.replace("^", "\r\n") + "\r\n");

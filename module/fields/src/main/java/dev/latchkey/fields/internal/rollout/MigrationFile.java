@@ -1,16 +1,11 @@
 package dev.latchkey.fields.internal.rollout;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.sql.internal.ddl.Script;
-import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Statements under the heading that says when to run them.
@@ -33,24 +28,27 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
     };
   }
 
-  /** Saves the statements so that Flyway, Liquibase and a database's own client all run them. */
-  public void save(Path file) throws IOException {
-    write(file, changeset(""));
+  /**
+   * Returns the lines of each file to save, so that Flyway, Liquibase and a database's own client
+   * all run the statements.
+   */
+  public Map<Path, List<String>> files(Path file) {
+    return withSettings(file, changeset(""));
   }
 
-  /** Saves H2's statements in the same way. */
-  public void saveForH2(Path file) throws IOException {
-    forH2().write(file, forH2().changeset(" dbms:h2"));
+  /** Returns the same for H2's statements. */
+  public Map<Path, List<String>> filesForH2(Path file) {
+    return forH2().withSettings(file, forH2().changeset(" dbms:h2"));
   }
 
-  /** Saves the statements of both databases to a changelog, from which Liquibase runs one set. */
-  public void saveForBoth(Path file) throws IOException {
+  /** Returns a changelog with the statements of both databases, of which Liquibase runs one set. */
+  public Map<Path, List<String>> filesForBoth(Path file) {
     List<String> lines = changeset(" dbms:!h2");
     if (!ofH2.isEmpty()) {
       lines.add("");
       lines.addAll(forH2().changeset(" dbms:h2"));
     }
-    write(file, lines);
+    return withSettings(file, lines);
   }
 
   private MigrationFile forH2() {
@@ -76,7 +74,7 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
     return lines;
   }
 
-  private void write(Path file, List<String> changesets) throws IOException {
+  private Map<Path, List<String>> withSettings(Path file, List<String> changesets) {
     List<String> lines = new ArrayList<>(List.of(FORMAT));
     lines.addAll(changesets);
     List<String> ofFlyway = new ArrayList<>();
@@ -86,20 +84,10 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
     if (lines.stream().anyMatch(line -> line.contains("${"))) {
       ofFlyway.add("placeholderReplacement=false");
     }
-    try {
-      Files.createDirectories(requireNonNull(file.getParent()));
-      Files.write(file, lines, StandardOpenOption.CREATE_NEW);
-      if (!ofFlyway.isEmpty()) {
-        Files.write(
-            file.resolveSibling(file.getFileName() + ".conf"),
-            ofFlyway,
-            StandardOpenOption.CREATE_NEW);
-      }
-    } catch (FileAlreadyExistsException ex) {
-      throw new LatchkeyException(
-          "%s already exists".formatted(ex.getFile()),
-          "Name a new file. A migration that has run must not change.",
-          ex);
+    Map<Path, List<String>> files = new LinkedHashMap<>(Map.of(file, lines));
+    if (!ofFlyway.isEmpty()) {
+      files.put(file.resolveSibling(file.getFileName() + ".conf"), ofFlyway);
     }
+    return files;
   }
 }
