@@ -133,7 +133,7 @@ public final class BlindIndex {
     return plaintext instanceof String
             || (plaintext instanceof Number && normalization == Normalization.NUMERIC)
         ? normalization.apply(plaintext.toString()).getBytes(UTF_8)
-        : FieldCodec.of(plaintext.getClass()).write(plaintext);
+        : FieldCodec.toIndex(plaintext);
   }
 
   private static byte[] value(int keyId, Prf key, byte[] input) {

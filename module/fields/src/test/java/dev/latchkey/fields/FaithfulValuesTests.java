@@ -183,8 +183,7 @@ class FaithfulValuesTests {
         arguments(List.class, List.of(new Card("secret")), List.of(Map.of("number", "secret"))),
         arguments(List.class, List.of(new int[] {1}), List.of(List.of(1))),
         arguments(Set.class, Set.of(1L, 2L), Set.of(1, 2)),
-        arguments(Collection.class, Set.of("secret"), List.of("secret")),
-        arguments(Ignoring.class, new Ignoring("4111", "secret"), new Ignoring("4111", null)));
+        arguments(Collection.class, Set.of("secret"), List.of("secret")));
   }
 
   @ParameterizedTest
@@ -263,6 +262,7 @@ class FaithfulValuesTests {
   static Stream<Object> faithful() {
     return Stream.of(
         new Ignoring("4111", null),
+        new Ignoring("4111", "1234"),
         Timestamp.from(Instant.parse("2026-05-04T03:02:01.123456789Z")),
         Timestamp.from(Instant.parse("2026-05-04T03:02:01.123Z")),
         0.1 + 0.2,

@@ -96,7 +96,7 @@ enum Kind {
           public class Profile {
             private String name;
             private String note;
-            @com.fasterxml.jackson.annotation.JsonIgnore private String upper;
+            @com.fasterxml.jackson.annotation.JsonIgnore private transient String upper;
             public String getName() { return name; }
             public void setName(String name) { this.name = name; upper = null; }
             public String getNote() { return note == null ? "" : note; }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>A field is declared as {@code Object}, and its number, date or record reads back as another
  *       type.
  *   <li>A field is declared as {@code Collection}, and its {@code Set} reads back as a list.
- *   <li>A field that is marked as ignored is not stored.
  *   <li>A getter returns a default in place of null, zero or blank text, sorts a list, or computes
  *       its result instead of returning the stored field.
  *   <li>A getter or setter trims text, or changes its case.
@@ -19,24 +18,43 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * @param path where, such as {@code Card.pin}; it contains no value
- * @param changesMeaning whether what is read back means something else
  */
-record Difference(String path, boolean changesMeaning) {
+record Difference(String path, Weight weight) {
 
-  static final Difference LOSS = new Difference("", true);
-  static final Difference HARMLESS = new Difference("", false);
-
-  static boolean isLoss(@Nullable Difference difference) {
-    return difference != null && difference.changesMeaning;
+  /** What a difference costs, in ascending order. */
+  enum Weight {
+    HARMLESS,
+    /** An ignored field is not stored. A save only warns, but a run leaves the row as it is. */
+    OMISSION,
+    LOSS
   }
 
-  /** The first loss, or else the first difference. */
+  static final Difference LOSS = new Difference("", Weight.LOSS);
+  static final Difference HARMLESS = new Difference("", Weight.HARMLESS);
+  static final Difference OMISSION = new Difference("", Weight.OMISSION);
+
+  /** Returns whether what is read back means something else. */
+  boolean changesMeaning() {
+    return weight == Weight.LOSS;
+  }
+
+  static boolean isLossOrOmission(@Nullable Difference difference) {
+    return difference != null && difference.weight != Weight.HARMLESS;
+  }
+
+  static boolean isLoss(@Nullable Difference difference) {
+    return difference != null && difference.changesMeaning();
+  }
+
+  /** The first of the heaviest differences. */
   static @Nullable Difference worse(@Nullable Difference first, @Nullable Difference second) {
-    return first == null || (!first.changesMeaning && isLoss(second)) ? second : first;
+    return first == null || (second != null && second.weight.compareTo(first.weight) > 0)
+        ? second
+        : first;
   }
 
   /** Returns this difference as seen from the object that contains the value. */
   Difference in(String owner) {
-    return new Difference(owner + path, changesMeaning);
+    return new Difference(owner + path, weight);
   }
 }

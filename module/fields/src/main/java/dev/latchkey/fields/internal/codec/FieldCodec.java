@@ -2,7 +2,6 @@ package dev.latchkey.fields.internal.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -27,36 +26,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.module.SimpleModule;
 
-/** Converts values to bytes: text and bytes as they are, everything else as JSON. */
-public record FieldCodec<T>(JavaType type) {
+/**
+ * Converts values to bytes: text and bytes as they are, everything else as JSON.
+ *
+ * @param storesIgnored whether the JSON includes {@linkplain IgnoredFields ignored fields}
+ */
+public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
 
-  /**
-   * Reads back exactly what it wrote: offsets, time zones, constants, and fields without getter.
-   */
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .changeDefaultVisibility(visible -> visible.withFieldVisibility(Visibility.ANY))
-          .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES) // a component was added
-          .addModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
-          .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
-          .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-          .disable(
-              DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
-              DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
-          .build();
-
-  private static final JsonMapper COMPARABLE = SortedSets.addTo(JSON);
+  private static final JsonMapper JSON = Mappers.VISIBLE;
 
   /**
    * With the classes of {@code java.time} and enums, the only ones that are known not to change.
@@ -80,7 +62,22 @@ public record FieldCodec<T>(JavaType type) {
 
   /** The codec of a type, which may have type parameters. */
   public static <T> FieldCodec<T> of(Type type) {
-    return new FieldCodec<>(JSON.constructType(type));
+    return new FieldCodec<>(JSON.constructType(type), IgnoredFields.mayOccurIn(type));
+  }
+
+  /** Returns the input of a blind index, which has no ignored fields. */
+  public static byte[] toIndex(Object value) {
+    return new FieldCodec<>(JSON.constructType(value.getClass()), false).write(value);
+  }
+
+  /** Returns the codec that leaves out ignored fields, as the application's own JSON does. */
+  public FieldCodec<T> withoutIgnored() {
+    return storesIgnored ? new FieldCodec<>(type, false) : this;
+  }
+
+  /** Returns written bytes without their ignored fields. */
+  public byte[] withoutIgnored(byte[] written) {
+    return storesIgnored ? IgnoredFields.removeFrom(written, type) : written;
   }
 
   public byte[] write(T value) {
@@ -90,9 +87,11 @@ public record FieldCodec<T>(JavaType type) {
     if (value instanceof String text) {
       return text.getBytes(UTF_8);
     }
-    return value instanceof Timestamp time && time.getNanos() % NANOS_PER_MILLI != 0
-        ? JSON.writeValueAsBytes(time.toInstant()) // Jackson writes milliseconds only
-        : JSON.writeValueAsBytes(value);
+    if (value instanceof Timestamp time && time.getNanos() % NANOS_PER_MILLI != 0) {
+      return JSON.writeValueAsBytes(time.toInstant()); // Jackson writes milliseconds only
+    }
+    byte[] visible = JSON.writeValueAsBytes(value);
+    return storesIgnored ? IgnoredFields.addTo(visible, value, type) : visible;
   }
 
   /**
@@ -104,8 +103,31 @@ public record FieldCodec<T>(JavaType type) {
     return writeFaithfully(value, harmless -> {});
   }
 
-  /** The same, and passes on where it reads back with a harmless difference. */
+  /** The same, and passes on where it reads back with a harmless difference or an omission. */
   public byte[] writeFaithfully(T value, Consumer<String> harmless) {
+    return writeChecked(value, difference -> harmless.accept(difference.path()));
+  }
+
+  /**
+   * Writes a value of which nothing else will remain.
+   *
+   * @throws UnfaithfulValueException also if an ignored field would be lost
+   */
+  public byte[] writeCompletely(T value) {
+    return writeChecked(
+        value,
+        difference -> {
+          if (difference.weight() == Difference.Weight.OMISSION) {
+            throw new UnfaithfulValueException(
+                "%s would be lost, because Jackson ignores it, and it cannot be stored as plain data"
+                    .formatted(difference.path()),
+                "Give it a type such as String, a record or a list, or declare it transient if it"
+                    + " need not be stored.");
+          }
+        });
+  }
+
+  private byte[] writeChecked(T value, Consumer<Difference> tolerated) {
     if (value instanceof String text && hasLoneSurrogate(text)) {
       throw new UnfaithfulValueException(
           "the text contains half of a surrogate pair, which UTF-8 cannot store",
@@ -125,24 +147,24 @@ public record FieldCodec<T>(JavaType type) {
               .formatted(value.getClass().getSimpleName(), ex.getClass().getSimpleName()),
           "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
     }
-    String difference = loss(value, copy, harmless);
+    String difference = loss(value, copy, tolerated);
     if (difference != null) {
       throw new UnfaithfulValueException(
           "%s would not read back as it is saved".formatted(difference),
           "Declare its exact type instead of Object or a supertype, and let Jackson write and read"
-              + " all its fields. Mark a field that need not be stored with @JsonIgnore.");
+              + " all its fields. Declare a field transient if it need not be stored.");
     }
     return bytes;
   }
 
   /** Where what is read back means something else; null if nowhere. */
   private static @Nullable String loss(
-      Object saved, @Nullable Object read, Consumer<String> harmless) {
+      Object saved, @Nullable Object read, Consumer<Difference> tolerated) {
     Difference difference = ValueComparison.of(saved, read, JSON);
     if (difference == null || difference.changesMeaning()) {
       return difference == null ? null : difference.path();
     }
-    harmless.accept(difference.path());
+    tolerated.accept(difference);
     return null;
   }
 
@@ -166,10 +188,10 @@ public record FieldCodec<T>(JavaType type) {
     boolean hasNanos =
         (type.hasRawClass(Date.class) || type.hasRawClass(Timestamp.class))
             && NANOS.matcher(new String(bytes, UTF_8)).matches();
-    T value =
-        hasNanos
-            ? (T) Timestamp.from(JSON.readValue(bytes, Instant.class))
-            : JSON.readValue(bytes, type);
+    if (hasNanos) {
+      return (T) Timestamp.from(JSON.readValue(bytes, Instant.class));
+    }
+    T value = storesIgnored ? (T) IgnoredFields.read(bytes, type) : JSON.readValue(bytes, type);
     if (value instanceof Calendar calendar) {
       calendar.setTimeZone(TimeZone.getDefault()); // as from a plain column; Jackson's is UTC
     }
@@ -206,7 +228,7 @@ public record FieldCodec<T>(JavaType type) {
   public @Nullable T copy(T value, Consumer<String> harmless) {
     try {
       T copy = read(write(value).clone());
-      return loss(value, copy, harmless) == null ? copy : null;
+      return loss(value, copy, it -> harmless.accept(it.path())) == null ? copy : null;
     } catch (JacksonException ex) {
       return null;
     }
@@ -262,6 +284,7 @@ public record FieldCodec<T>(JavaType type) {
   private byte[] comparable(T value) {
     return value instanceof byte[] || value instanceof Date
         ? write(value)
-        : COMPARABLE.writeValueAsBytes(value);
+        : (storesIgnored ? Mappers.COMPARABLE_WHOLE : Mappers.COMPARABLE_VISIBLE)
+            .writeValueAsBytes(value);
   }
 }

@@ -3,16 +3,20 @@ package dev.latchkey.fields.internal.codec;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import dev.latchkey.annotation.internal.FieldTypes;
 import java.beans.Transient;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,21 +34,93 @@ import org.springframework.util.StringUtils;
  */
 record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
 
+  /** Returns the fields that hold the state of a class's objects. */
+  static Stream<JsonField> of(Class<?> owner) {
+    return of(owner, null);
+  }
+
+  static Stream<JsonField> of(Class<?> owner, @Nullable JsonField parent) {
+    return Stream.<Class<?>>iterate(
+            owner, type -> type != null && !Scalars.isOfThePlatform(type), Class::getSuperclass)
+        .flatMap(type -> FieldTypes.loadable(type::getDeclaredFields))
+        .filter(JsonField::isState)
+        .map(field -> new JsonField(field, owner, parent));
+  }
+
+  static boolean isState(Field field) {
+    int modifiers = field.getModifiers();
+    return !Modifier.isStatic(modifiers)
+        && !Modifier.isTransient(modifiers)
+        && !field.isSynthetic();
+  }
+
+  static boolean isIgnoredType(Class<?> type) {
+    JsonIgnoreType annotation = findMergedAnnotation(type, JsonIgnoreType.class);
+    return annotation != null && annotation.value();
+  }
+
+  /** Returns the name by which annotations refer to this field. */
+  String name() {
+    return annotations(JsonProperty.class)
+        .map(JsonProperty::value)
+        .filter(StringUtils::hasLength)
+        .findFirst()
+        .orElse(field.getName());
+  }
+
   /** Whether an annotation excludes this field from the JSON. */
   boolean isIgnored() {
-    String name =
-        annotations(JsonProperty.class)
-            .map(JsonProperty::value)
-            .filter(StringUtils::hasLength)
-            .findFirst()
-            .orElse(field.getName());
+    String name = name();
     Predicate<String[]> names = all -> List.of(all).contains(name);
     return annotations(JsonIgnore.class).anyMatch(JsonIgnore::value)
-        || annotations(Transient.class).anyMatch(Transient::value)
-        || annotations(JsonBackReference.class).findAny().isPresent()
-        || findMergedAnnotation(field.getType(), JsonIgnoreType.class) != null
+        || isDerived()
+        || isIgnoredType(field.getType())
         || ofOwner(JsonIgnoreProperties.class).map(JsonIgnoreProperties::value).anyMatch(names)
         || !ofOwner(JsonIncludeProperties.class).map(JsonIncludeProperties::value).allMatch(names);
+  }
+
+  /** Returns whether an annotation says that this field is not part of the object's state. */
+  boolean isDerived() {
+    return annotations(Transient.class).anyMatch(Transient::value)
+        || annotations(JsonBackReference.class).findAny().isPresent();
+  }
+
+  /** Returns whether this field belongs in a ciphertext, even if it is ignored. */
+  boolean isData() {
+    return !isDerived() && PlainData.isIn(this);
+  }
+
+  boolean isIgnoredData() {
+    return isIgnored() && isData();
+  }
+
+  /** Returns whether the class that declares this ignored field does not ignore it. */
+  boolean isHiddenBySubclass() {
+    return !new JsonField(field, field.getDeclaringClass(), parent).isIgnored();
+  }
+
+  /** Returns whether an explicit annotation lets Jackson use the getter of this ignored field. */
+  boolean isWrittenByGetter() {
+    return getter().filter(it -> findMergedAnnotation(it, JsonIgnore.class) == null).isPresent()
+        && Stream.of(JsonProperty.class, JsonGetter.class, JsonSetter.class)
+            .anyMatch(type -> annotations(type).findAny().isPresent());
+  }
+
+  /** Returns this field, and the accessors that Jackson takes for the same property. */
+  Stream<AnnotatedElement> members() {
+    return Stream.concat(
+        Stream.of(field), accessors().filter(each -> owner.isRecord() || isOfProperty(each)));
+  }
+
+  /** For example, {@code isAdmin()} is the property {@code admin}, also for a field of its name. */
+  private boolean isOfProperty(Method accessor) {
+    String property = accessor.getName().replaceFirst("^(get|is|set)(?=\\p{Lu})", "");
+    return StringUtils.uncapitalizeAsProperty(property).equals(field.getName());
+  }
+
+  private Stream<Method> accessors() {
+    Method ofBuilder = ReflectionUtils.findMethod(owner, field.getName(), field.getType());
+    return Stream.of(getter(), setter(), Optional.ofNullable(ofBuilder)).flatMap(Optional::stream);
   }
 
   Optional<Method> getter() {
@@ -68,9 +144,7 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
   }
 
   private <A extends Annotation> Stream<A> annotations(Class<A> type) {
-    return Stream.<@Nullable AnnotatedElement>of(
-            field, getter().orElse(null), setter().orElse(null))
-        .filter(Objects::nonNull)
+    return Stream.<AnnotatedElement>concat(Stream.of(field), accessors())
         .map(each -> findMergedAnnotation(each, type))
         .filter(Objects::nonNull);
   }

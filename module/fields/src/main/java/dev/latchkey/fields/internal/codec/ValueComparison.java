@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.codec;
 import static dev.latchkey.fields.internal.codec.Difference.HARMLESS;
 import static dev.latchkey.fields.internal.codec.Difference.LOSS;
 import static dev.latchkey.fields.internal.codec.Difference.isLoss;
+import static dev.latchkey.fields.internal.codec.Difference.isLossOrOmission;
 import static dev.latchkey.fields.internal.codec.Difference.worse;
 
 import java.lang.reflect.Field;
@@ -12,6 +13,7 @@ import java.sql.Time;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -20,7 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
@@ -35,10 +42,16 @@ import tools.jackson.databind.ObjectMapper;
  */
 final class ValueComparison {
 
+  private static final List<Class<?>> LOCKS =
+      List.of(Lock.class, ReadWriteLock.class, StampedLock.class, Condition.class, Semaphore.class);
+
   private final ObjectMapper json;
 
   /** The objects that are being compared, which may refer to each other. */
   private final IdentityHashMap<Object, Object> entered = new IdentityHashMap<>(4);
+
+  /** The objects that were reached so far. An ignored field with one is a back reference. */
+  private final Set<@Nullable Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
   /** The field that is being compared. */
   private @Nullable JsonField current;
@@ -152,7 +165,7 @@ final class ValueComparison {
   private @Nullable Difference entries(Map<?, ?> saved, Map<?, ?> read) {
     if (!saved.keySet().equals(read.keySet())) {
       Difference inOrder = inOrder(saved.entrySet(), read.entrySet());
-      return isLoss(inOrder) ? inAnyOrder(saved.entrySet(), read.entrySet()) : inOrder;
+      return isLossOrOmission(inOrder) ? inAnyOrder(saved.entrySet(), read.entrySet()) : inOrder;
     }
     Difference worst = null;
     for (Map.Entry<?, ?> each : saved.entrySet()) {
@@ -182,7 +195,7 @@ final class ValueComparison {
     Difference worst = null;
     for (Object each : saved) {
       Difference best = element(each, equal.get(each));
-      for (Iterator<?> others = read.iterator(); isLoss(best) && others.hasNext(); ) {
+      for (Iterator<?> others = read.iterator(); isLossOrOmission(best) && others.hasNext(); ) {
         Difference other = element(each, others.next());
         best = isLoss(other) ? best : other;
       }
@@ -206,13 +219,14 @@ final class ValueComparison {
     if (entered.put(saved, read) != null) {
       return null;
     }
+    visited.add(saved);
     JsonField parent = current;
     Difference worst = null;
     for (Class<?> type = saved.getClass();
         !Scalars.isOfThePlatform(type);
         type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
-        if (isState(field)) {
+        if (JsonField.isState(field)) {
           current = new JsonField(field, saved.getClass(), parent);
           Difference difference = field(current, saved, read);
           worst = worse(worst, difference == null ? null : difference.in("." + field.getName()));
@@ -234,10 +248,30 @@ final class ValueComparison {
     }
     Object value = ReflectionUtils.getField(field, saved);
     Object other = ReflectionUtils.getField(field, read);
+    boolean isKnown = visited.contains(value);
     Difference difference = compare(value, other);
-    return isLoss(difference) && (compared.isIgnored() || isNormalized(compared, saved, read))
-        ? HARMLESS
-        : difference;
+    if (!isLoss(difference)) {
+      return difference;
+    }
+    if (compared.isIgnored()) {
+      return compared.isDerived() || isKnown || isLock(value) || isReference(value)
+          ? null
+          : Difference.OMISSION;
+    }
+    return isNormalized(compared, saved, read) ? HARMLESS : difference;
+  }
+
+  private static boolean isLock(@Nullable Object value) {
+    return value != null
+        && (value.getClass() == Object.class
+            || LOCKS.stream().anyMatch(each -> each.isInstance(value)));
+  }
+
+  /** Returns whether a value is an entity, or lists only objects that contain this one. */
+  private boolean isReference(@Nullable Object value) {
+    return value instanceof Collection<?> all
+        ? !all.isEmpty() && all.stream().allMatch(entered::containsKey)
+        : value != null && PlainData.isEntity(value.getClass());
   }
 
   /** Whether the accessors of a field make the difference, and drop no information by it. */
@@ -279,12 +313,5 @@ final class ValueComparison {
       left.remove(same.getAsInt());
     }
     return left.isEmpty();
-  }
-
-  private static boolean isState(Field field) {
-    int modifiers = field.getModifiers();
-    return !Modifier.isStatic(modifiers)
-        && !Modifier.isTransient(modifiers)
-        && !field.isSynthetic();
   }
 }

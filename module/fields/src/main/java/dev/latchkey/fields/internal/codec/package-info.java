@@ -1,4 +1,10 @@
-/** Converts a Java value to bytes and back, and verifies that it stays the same. */
+/**
+ * Converts a Java value to bytes and back, and verifies that it stays the same.
+ *
+ * <p>An <em>ignored field</em> is one that an annotation such as {@code @JsonIgnore} hides from
+ * Jackson, usually to keep it out of responses. A ciphertext includes such a field if it has plain
+ * data. A blind index and plaintext do not.
+ */
 @NullMarked
 package dev.latchkey.fields.internal.codec;
 

@@ -103,7 +103,7 @@ final class ConverterProbes {
         String damaged = new String(text);
         attempt(damaged, codec)
             .filter(value -> !FormerCipher.isEcho(value, damaged))
-            .ifPresent(value -> values.add(Arrays.toString(codec.write(value))));
+            .ifPresent(value -> values.add(Arrays.toString(codec.withoutIgnored().write(value))));
       }
     }
     before.ifPresent(value -> recover(stored, value, codec));

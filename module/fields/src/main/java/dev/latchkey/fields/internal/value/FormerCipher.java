@@ -198,11 +198,16 @@ public final class FormerCipher {
   <T> T readChecked(String stored, FieldCodec<T> codec) {
     T value = readPlausible(stored, codec, acceptsUnchanged);
     // instances may still share state, in a static field or in a bean
-    if (!isSame(read(stored, codec), value, codec)) {
+    if (!readsAs(stored, value, codec)) {
       throw failure(
           "returned two different values for the same text, so it may not be thread-safe. Run the action reencrypt in a process of its own");
     }
     return value;
+  }
+
+  /** Compares without ignored fields, which the converter may leave at their defaults. */
+  private <T> boolean readsAs(String stored, T value, FieldCodec<T> codec) {
+    return isSame(read(stored, codec), value, codec.withoutIgnored());
   }
 
   /** Reads a text once, and fails for the signs that one result can show. */
@@ -268,7 +273,7 @@ public final class FormerCipher {
     if (background != null && isEmpty && readsAsNull(stored)) {
       return stored; // as the application did before, but a run must not change a value
     }
-    if (!isSame(read(stored, codec), value, codec)) {
+    if (!readsAs(stored, value, codec)) {
       throw failure("wrote a text that does not read back as the value");
     }
     return stored;

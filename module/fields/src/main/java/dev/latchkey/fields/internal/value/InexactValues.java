@@ -21,7 +21,7 @@ public final class InexactValues {
     if (warned.add(column)) {
       logger.warn(
           "Column {}: {} reads back as another type, or is not stored. If that matters, declare"
-              + " its exact type, or do not let Jackson ignore it",
+              + " its exact type, such as String or a record. Otherwise, declare it transient",
           column,
           path);
     }

@@ -31,6 +31,7 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
   /**
    * Converts a serialized value to the plaintext that the column stores. Text, bytes and JSON
    * remain as they are, so that nothing is lost that this version of their class does not know.
+   * Only ignored fields are left out, which may be secrets that the column has never had.
    *
    * @throws UnfaithfulValueException if the form of the plaintext is not known
    */
@@ -58,7 +59,7 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
         .filter(bare -> readsAs(bare, serialized))
         .findFirst()
         .map(bare -> bare.getBytes(UTF_8))
-        .orElse(serialized);
+        .orElseGet(() -> codec.withoutIgnored(serialized));
   }
 
   private boolean readsAs(String text, byte[] serialized) {

@@ -11,6 +11,7 @@ import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -216,7 +217,7 @@ public record ValueCipher<T>(
       plaintextReads.increment();
       return throughConverter(() -> former.read(new String(stored, UTF_8), codec));
     }
-    byte[] bytes = convert(stored, form);
+    byte[] bytes = convert(stored, form, codec::writeFaithfully);
     if (isUse) {
       requireNonNull(plaintextReads).increment();
     }
@@ -230,7 +231,9 @@ public record ValueCipher<T>(
    */
   Supplier<byte[]> reencryption(byte[] stored, StoredForm form) {
     if (isPlaintext(stored, form)) {
-      return writesPlaintext ? () -> stored : replacement(convert(stored, form), form);
+      return writesPlaintext
+          ? () -> stored
+          : replacement(convert(stored, form, codec::writeCompletely), form);
     }
     byte[] ciphertext = ciphertext(stored, form);
     Opened opened = open(ciphertext);
@@ -403,7 +406,7 @@ public record ValueCipher<T>(
     return context.keys().ids().keyId(ciphertext).isPresent() || !namesKey(ciphertext);
   }
 
-  private byte[] convert(byte[] stored, StoredForm form) {
+  private byte[] convert(byte[] stored, StoredForm form, Function<T, byte[]> writer) {
     if (plaintextReads == null) {
       String message =
           former != null
@@ -419,7 +422,7 @@ public record ValueCipher<T>(
     try {
       return former == null
           ? parse(() -> plaintext.convert(stored))
-          : codec.writeFaithfully(
+          : writer.apply(
               throughConverter(() -> former.readChecked(new String(stored, UTF_8), codec)));
     } catch (UnfaithfulValueException ex) {
       throw new IllegalStateException(

@@ -1,0 +1,503 @@
+package dev.latchkey.fields.internal.value;
+
+import static dev.latchkey.fields.internal.value.StoredForm.TEXT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonManagedReference;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.codec.FieldCodec;
+import dev.latchkey.test.internal.RotatingKeyset;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonPOJOBuilder;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A field that is hidden from responses is in the ciphertext, and nowhere else. */
+@ExtendWith(OutputCaptureExtension.class)
+class IgnoredFieldsTests {
+
+  private static final String SECRET = "hunter2";
+  private static final byte[] OLD_TEXT = "b2xkIGNpcGhlcnRleHQ=".getBytes(UTF_8);
+
+  private final RotatingKeyset keys = new RotatingKeyset("AES256_GCM");
+
+  record Login(String user, @JsonIgnore String password) {}
+
+  static class OnField {
+    public String user = "ann";
+    @JsonIgnore String password;
+
+    public String getPassword() {
+      return "****";
+    }
+
+    public void setPassword(String raw) {
+      password = "hash of " + raw;
+    }
+
+    @JsonIgnore
+    public boolean isValid() {
+      throw new IllegalStateException("not a field");
+    }
+  }
+
+  static class OnGetter {
+    public String user = "ann";
+    String password;
+
+    @JsonIgnore
+    public Optional<String> getPassword() {
+      return Optional.ofNullable(password);
+    }
+
+    public void setPassword(String raw) {
+      password = "hash of " + raw;
+    }
+  }
+
+  static class Open {
+    public String user = "ann";
+    String password;
+
+    public String getPassword() {
+      return password;
+    }
+  }
+
+  static class Overriding extends Open {
+    @JsonIgnore
+    @Override
+    public String getPassword() {
+      return password;
+    }
+  }
+
+  @JsonIgnoreProperties(value = "password", allowSetters = true)
+  static class ByName extends Open {}
+
+  @JsonIncludeProperties("user")
+  static class NotIncluded extends Open {}
+
+  record ByParent(@JsonIgnoreProperties("password") List<Open> logins) {}
+
+  @JsonIgnoreType
+  record Token(String text) {}
+
+  record ByType(String user, Token token) {}
+
+  static class Immutable {
+    public final String user;
+    @JsonIgnore final String password;
+
+    @JsonCreator
+    Immutable(@JsonProperty("user") String user) {
+      this(user, null);
+    }
+
+    Immutable(String user, String password) {
+      this.user = user;
+      this.password = password;
+    }
+  }
+
+  @JsonDeserialize(builder = Built.Builder.class)
+  record Built(String user, @JsonIgnore String password) {
+
+    @JsonPOJOBuilder(withPrefix = "")
+    static class Builder {
+      private String user;
+      private String password;
+
+      public Builder user(String user) {
+        this.user = user;
+        return this;
+      }
+
+      @JsonIgnore
+      public Builder password(String password) {
+        this.password = password;
+        return this;
+      }
+
+      public Built build() {
+        return new Built(user, password);
+      }
+    }
+  }
+
+  static class Extensible {
+    @JsonIgnore String password = "";
+    @JsonAnyGetter @JsonAnySetter Map<String, Object> more = new HashMap<>(Map.of("a", 1));
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  static class Rich {
+    public String user = "ann";
+    @JsonIgnore int attempts;
+    @JsonIgnore String cleared = "default";
+    @JsonIgnore char[] pin;
+    @JsonIgnore LocalDate expires;
+    @JsonIgnore Map<String, List<BigDecimal>> limits;
+    @JsonIgnore Map<String, Object> settings;
+    @JsonIgnore Login nested;
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+  @JsonSubTypes(@JsonSubTypes.Type(Basic.class))
+  interface Method {}
+
+  record Basic(@JsonIgnore String password, String user) implements Method {}
+
+  record Box<T>(String label, @JsonIgnore T content) {}
+
+  record Account(Method method, Set<Login> logins, Map<String, Login> byHost, Box<Login> box) {}
+
+  static Stream<Object> hiding() {
+    OnField onField = new OnField();
+    onField.password = SECRET;
+    OnGetter onGetter = new OnGetter();
+    onGetter.password = SECRET;
+    Login login = new Login("ann", SECRET);
+    Rich rich = new Rich();
+    rich.attempts = 3;
+    rich.cleared = null;
+    rich.pin = SECRET.toCharArray();
+    rich.expires = LocalDate.EPOCH;
+    rich.limits = Map.of("day", List.of(new BigDecimal("7.50")));
+    rich.settings = Map.of("key", SECRET);
+    rich.nested = login;
+    return Stream.of(
+        login,
+        onField,
+        onGetter,
+        withPassword(new Overriding()),
+        withPassword(new ByName()),
+        withPassword(new NotIncluded()),
+        new ByParent(List.of(withPassword(new Open()))),
+        new ByType("ann", new Token(SECRET)),
+        new Immutable("ann", SECRET),
+        new Built("ann", SECRET),
+        rich,
+        new Account(
+            new Basic(SECRET, "ann"), Set.of(login), Map.of("db", login), new Box<>("a", login)));
+  }
+
+  private static Open withPassword(Open login) {
+    login.password = SECRET;
+    return login;
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiding")
+  void keepsTheFieldInASaveAndInARun(Object value, CapturedOutput log) {
+    ValueCipher<Object> column = column(value, Plaintext.REFUSE);
+
+    assertThat(column.fromText(column.toText(value))).usingRecursiveComparison().isEqualTo(value);
+    assertThat(column.copy(value)).usingRecursiveComparison().isEqualTo(value);
+    assertThat(afterRun(value)).usingRecursiveComparison().isEqualTo(value);
+    assertThat(log.getAll()).doesNotContain("Column account.login");
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiding")
+  void leavesTheFieldOutOfPlaintextAndOfTheIndex(Object value) {
+    ValueCipher<Object> writing = column(value, Plaintext.WRITE);
+    byte[] ciphertext = column(value, Plaintext.REFUSE).toText(value).getBytes(UTF_8);
+    JsonMapper twin = JsonMapper.shared();
+
+    assertThat(
+            List.of(
+                writing.toText(value).getBytes(UTF_8),
+                writing.decrypt(ciphertext, TEXT),
+                FieldCodec.toIndex(value)))
+        .extracting(twin::readTree)
+        .containsOnly(twin.readTree(twin.writeValueAsString(value)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiding")
+  void sharesItsRowsWithAnInstanceThatIgnoresTheField(Object value) {
+    FieldCodec<Object> codec = FieldCodec.of(value.getClass());
+    FieldCodec<Object> ignoring = codec.withoutIgnored();
+    Object without = ignoring.read(ignoring.write(value));
+
+    assertThat(codec.read(ignoring.write(value))).usingRecursiveComparison().isEqualTo(without);
+    assertThat(ignoring.write(ignoring.read(codec.write(value)))).isEqualTo(ignoring.write(value));
+    assertThat(codec.isSame(without, value)).isFalse();
+  }
+
+  record Logins(Set<OnField> all) {}
+
+  @Test
+  void tellsApartElementsThatDifferOnlyInTheField() {
+    Set<OnField> all = new HashSet<>();
+    for (int i = 0; i < 20; i++) {
+      OnField login = new OnField();
+      login.password = SECRET + i;
+      all.add(login);
+    }
+    Logins value = new Logins(all);
+
+    assertThat(((Logins) afterRun(value)).all())
+        .extracting(each -> each.password)
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, 20).mapToObj(i -> SECRET + i).toList());
+    assertThat(column(value, Plaintext.WRITE).toText(value)).doesNotContain(SECRET);
+    assertThat(FieldCodec.of(Logins.class).isSame(afterRun(value), value)).isTrue();
+  }
+
+  @Test
+  void decryptsWhatTheClassDoesNotKnow() {
+    String json = "{\"user\":\"ann\",\"password\":\"hunter2\",\"limit\":7.50}";
+    byte[] ciphertext = column("", Plaintext.REFUSE).toText(json).getBytes(UTF_8);
+
+    assertThat(column(new Login("", ""), Plaintext.WRITE).decrypt(ciphertext, TEXT))
+        .asString(UTF_8)
+        .isEqualTo("{\"user\":\"ann\",\"limit\":7.50}");
+  }
+
+  static class Order {
+    @JsonIgnore String password = "";
+    @JsonIgnore final Object monitor = new Object();
+    @JsonIgnore final Lock lock = new ReentrantLock();
+    @JsonIgnore transient String cache;
+    String total;
+    @JsonManagedReference List<Line> lines = new ArrayList<>();
+
+    @java.beans.Transient
+    public String getTotal() {
+      return total;
+    }
+  }
+
+  static class Line {
+    int number;
+    @JsonBackReference Order order;
+    @JsonIgnore Order parent;
+    @JsonIgnore Object owner;
+    @JsonIgnore Line previous;
+  }
+
+  @Test
+  void leavesOutLocksBackReferencesAndTransientFields(CapturedOutput log) {
+    Order order = new Order();
+    order.password = SECRET;
+    order.cache = "derived";
+    order.total = "derived";
+    for (int i = 0; i < 2; i++) {
+      Line line = new Line();
+      line.order = order;
+      line.parent = order;
+      line.owner = order;
+      line.previous = i == 0 ? null : order.lines.get(0);
+      order.lines.add(line);
+    }
+
+    assertThat(((Order) afterRun(order)).password).isEqualTo(SECRET);
+    assertThat(column(order, Plaintext.REFUSE).toText(order)).startsWith("lk:");
+    assertThat(FieldCodec.of(Order.class).write(order))
+        .asString(UTF_8)
+        .isEqualTo("{\"lines\":[{\"number\":0},{\"number\":0}],\"password\":\"hunter2\"}");
+    assertThat(log.getAll()).doesNotContain("Column account.login");
+  }
+
+  record WithBits(String user, @JsonIgnore String password, @JsonIgnore BitSet other) {}
+
+  static class Unreadable {
+    final String text;
+
+    Unreadable(int one, int other) {
+      text = SECRET + one + other;
+    }
+  }
+
+  record WithUnreadable(String user, @JsonIgnore String password, @JsonIgnore Unreadable other) {}
+
+  static Stream<Object> unstorable() {
+    return Stream.of(
+        new WithBits("ann", SECRET, BitSet.valueOf(new long[] {5})),
+        new WithUnreadable("ann", SECRET, new Unreadable(1, 2)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unstorable")
+  void savesTheRestButFailsARunWhenAFieldCannotBeStored(Object value, CapturedOutput log) {
+    ValueCipher<Object> column = column(value, Plaintext.REFUSE);
+    String field = value.getClass().getSimpleName() + ".other";
+
+    assertThat(column.fromText(column.toText(value)))
+        .extracting("password", "other")
+        .containsExactly(SECRET, null);
+    assertThat(log.getAll()).containsOnlyOnce(field).doesNotContain(SECRET);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> afterRun(value))
+        .withMessageContainingAll(field + " would be lost", "transient")
+        .withMessageNotContaining(SECRET);
+  }
+
+  @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+  static class Positional {
+    @JsonIgnore String password;
+    String user;
+  }
+
+  record Retyped(String user, @JsonIgnore LocalDate since) {}
+
+  @Test
+  void readsRowsThatHaveSomethingElseInThePlaceOfTheField() {
+    assertThat(FieldCodec.of(Positional.class).read("[\"ann\"]".getBytes(UTF_8)))
+        .extracting("user", "password")
+        .containsExactly("ann", null);
+    assertThat(
+            FieldCodec.of(Retyped.class).read("{\"user\":\"ann\",\"since\":\"?\"}".getBytes(UTF_8)))
+        .isEqualTo(new Retyped("ann", null));
+  }
+
+  @Test
+  void doesNotTurnTheFieldIntoAnEntryOfAMap() {
+    assertThat(FieldCodec.of(Map.class).writeFaithfully(Map.of("a", new Login("ann", SECRET))))
+        .asString(UTF_8)
+        .doesNotContain(SECRET);
+    Extensible extensible = new Extensible();
+    extensible.password = SECRET;
+    assertThat(FieldCodec.of(Extensible.class).writeFaithfully(extensible))
+        .as("an instance that ignores the field would pass it to the setter")
+        .asString(UTF_8)
+        .isEqualTo("{\"a\":1}");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> afterRun(extensible))
+        .withMessageContaining("Extensible.password would be lost");
+  }
+
+  static class SetOnly extends Open {
+    @JsonIgnore
+    @Override
+    public String getPassword() {
+      return password;
+    }
+
+    @JsonProperty
+    public void setPassword(String password) {
+      this.password = password;
+    }
+  }
+
+  static class Flagged {
+    @JsonIgnore boolean isAdmin;
+
+    public boolean isAdmin() {
+      return isAdmin;
+    }
+
+    public void setAdmin(boolean admin) {
+      isAdmin = admin;
+    }
+  }
+
+  static class Converted {
+    @JsonIgnore List<String> tags = List.of();
+
+    @JsonProperty
+    public String getTags() {
+      return String.join(",", tags);
+    }
+
+    @JsonProperty
+    public void setTags(String text) {
+      tags = List.of(text.split(",", -1));
+    }
+  }
+
+  static Stream<Object> storedByAccessors() {
+    Flagged flagged = new Flagged();
+    flagged.isAdmin = true;
+    Converted converted = new Converted();
+    converted.tags = List.of("a", "b");
+    return Stream.of(withPassword(new SetOnly()), flagged, converted);
+  }
+
+  @ParameterizedTest
+  @MethodSource("storedByAccessors")
+  void keepsWhatJacksonStoresDespiteTheAnnotation(Object value) {
+    FieldCodec<Object> codec = FieldCodec.of(value.getClass());
+    FieldCodec<Object> ignoring = codec.withoutIgnored();
+
+    assertThat(
+            List.of(
+                codec.read(codec.writeCompletely(value)),
+                codec.read(ignoring.write(value)),
+                ignoring.read(codec.write(value))))
+        .allSatisfy(read -> assertThat(read).usingRecursiveComparison().isEqualTo(value));
+  }
+
+  @Test
+  void writesThroughAConverterWhatThatConverterKeeps() {
+    Login login = new Login("ann", SECRET);
+    JsonMapper json = JsonMapper.shared();
+    FormerCipher dropping =
+        new FormerCipher(
+            "Json", json::writeValueAsString, text -> json.readValue(text, Login.class));
+    FormerCipher keeping =
+        new FormerCipher(
+            "Colon", value -> ((Login) value).password(), password -> new Login("ann", password));
+    ValueCipher<Object> writing = column(login, Plaintext.WRITE);
+    byte[] ciphertext = column(login, Plaintext.REFUSE).toText(login).getBytes(UTF_8);
+
+    assertThat(writing.withFormer(dropping).toText(login)).isEqualTo("{\"user\":\"ann\"}");
+    assertThat(writing.withFormer(keeping).toText(login)).isEqualTo(SECRET);
+    assertThat(writing.withFormer(keeping).decrypt(ciphertext, TEXT))
+        .asString(UTF_8)
+        .isEqualTo(SECRET);
+  }
+
+  /** Moves a row for which a converter returns this value. */
+  private Object afterRun(Object value) {
+    String old = new String(OLD_TEXT, UTF_8);
+    FormerCipher converter =
+        new FormerCipher("Old", any -> old, text -> old.equals(text) ? value : null);
+    byte[] moved =
+        column(value, Plaintext.ACCEPT).withFormer(converter).reencryption(OLD_TEXT, TEXT).get();
+    return column(value, Plaintext.REFUSE).read(moved, TEXT);
+  }
+
+  private ValueCipher<Object> column(Object example, Plaintext mode) {
+    ColumnCiphers ciphers = ColumnCiphers.of(keys.registry());
+    Context context = Context.of(ciphers.keys(RotatingKeyset.ID.name()), "account", "login");
+    return ciphers.cipher(
+        "account.login", example.getClass(), List.of(context), Conventions.JDBC, mode);
+  }
+}
