@@ -22,7 +22,9 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -47,23 +49,49 @@ record ColumnSource<I>(
 
   @Override
   public long count(
-      byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table) {
-    ToLongFunction<Column<I>> ofKey =
-        column -> {
-          if (table.stoppedAt().isPresent()) {
+      byte @Nullable [] prefix,
+      Predicate<byte[]> isOfKey,
+      int batch,
+      TableCounter table,
+      List<ColumnSource<?>> declared) {
+    ToLongBiFunction<Column<I>, TableCounter> ofKey =
+        (column, shared) -> {
+          if (shared.stoppedAt().isPresent()) {
             return 1;
           }
-          PrefixCounter<I> counter = PrefixCounter.of(column, batch, table);
+          PrefixCounter<I> counter = PrefixCounter.of(column, batch, shared);
           OptionalLong counted =
               prefix == null ? OptionalLong.empty() : counter.count(prefix, isOfKey);
           return counted.orElseGet(() -> counter.read(isOfKey));
         };
     List<Column<I>> columns = visible();
-    long sum = columns.stream().mapToLong(ofKey).sum();
-    if (sum == 0 && prefix != null && hasTenants() && !columns.isEmpty()) {
-      OtherTenants.inOtherSchemas(columns, ofKey).ifPresent(ColumnSource::fail);
+    long sum = columns.stream().mapToLong(each -> ofKey.applyAsLong(each, table)).sum();
+    if (sum == 0 && prefix != null && !columns.isEmpty()) {
+      elsewhere(columns, declared, each -> ofKey.applyAsLong(each, TableCounter.alone()))
+          .ifPresent(ColumnSource::fail);
     }
     return sum;
+  }
+
+  /** Checks a count of zero, which otherwise rests on what is declared about tenants. */
+  private Optional<LatchkeyException> elsewhere(
+      List<Column<I>> columns, List<ColumnSource<?>> declared, ToLongFunction<Column<I>> ofKey) {
+    Stream<Column<?>> counted =
+        declared.stream()
+            .filter(each -> !each.table().equals(table()) && isNamesake(each))
+            .flatMap(each -> each.columns().stream());
+    Column<I> first = columns.get(0);
+    return OtherTenants.inOtherSchemas(columns, counted, ofKey)
+        .or(
+            () ->
+                first.route().hasReplicas()
+                    ? OtherTenants.withOtherRows(first, ofKey)
+                    : Optional.empty());
+  }
+
+  private boolean isNamesake(ColumnSource<?> other) {
+    return Objects.equals(dataSource, other.dataSource)
+        && other.direct().isNamed(table(), sql.column());
   }
 
   @Override

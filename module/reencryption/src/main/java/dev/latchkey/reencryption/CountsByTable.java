@@ -91,7 +91,9 @@ final class CountsByTable implements SharedCount {
     if (table == null) {
       return source.count(keyset, key);
     }
-    long count = ((Reencryption<?>) source).count(key, table);
+    long count =
+        ((Reencryption<?>) source)
+            .count(key, table, data.stream().<ColumnSource<?>>map(CountsByTable::source).toList());
     table.stoppedAt().ifPresent(row -> first = found(row, table));
     return count;
   }

@@ -379,14 +379,18 @@ public final class Reencryption<I> implements KeyReferences {
    */
   @Override
   public long count(KeysetId keyset, long keyId) {
-    return covers(keyset) ? count(keyId, TableCounter.alone()) : 0;
+    return covers(keyset) ? count(keyId, TableCounter.alone(), List.of()) : 0;
   }
 
-  long count(long keyId, TableCounter table) {
+  long count(long keyId, TableCounter table, List<ColumnSource<?>> declared) {
     boolean hasId = reencryptor.identifies(keyId); // else all without an ID may be of this key
     OptionalLong id = hasId ? OptionalLong.of(keyId) : OptionalLong.empty();
     return source.count(
-        hasId ? prefixOf(keyId) : null, each -> reencryptor.keyId(each).equals(id), batch, table);
+        hasId ? prefixOf(keyId) : null,
+        each -> reencryptor.keyId(each).equals(id),
+        batch,
+        table,
+        declared);
   }
 
   static byte[] prefixOf(long keyId) {

@@ -33,9 +33,15 @@ interface RowSource<I> {
    *
    * @param prefix what its ciphertexts begin with; null if they do not name it
    * @param table counts the values of a column together with other columns
+   * @param declared the columns that are part of the same count
    * @throws dev.latchkey.LatchkeyException if they cannot be read, or if some may be hidden
    */
-  long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table);
+  long count(
+      byte @Nullable [] prefix,
+      Predicate<byte[]> isOfKey,
+      int batch,
+      TableCounter table,
+      List<ColumnSource<?>> declared);
 
   /**
    * Whether a unique constraint or index covers the values, also with others or in part.
@@ -69,7 +75,11 @@ interface RowSource<I> {
 
     @Override
     public long count(
-        byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch, TableCounter table) {
+        byte @Nullable [] prefix,
+        Predicate<byte[]> isOfKey,
+        int batch,
+        TableCounter table,
+        List<ColumnSource<?>> declared) {
       OptionalLong counted =
           prefix == null ? OptionalLong.empty() : ciphertexts.countStartingWith(prefix);
       return counted.orElseGet(() -> read(isOfKey, batch));

@@ -296,6 +296,40 @@ final class HiddenRowsIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void failsWithoutTenantsWhileAnotherSchemaHasCiphertextsOfTheKey(Database database)
+      throws Exception {
+    fill(database);
+    database.execute("create schema globex", "create table globex.person as select * from person");
+    try {
+      Reencryption<Long> names = names(database.dataSource(), "person");
+      names.run();
+
+      assertHidden(
+          () -> names.count(RotatingKeyset.ID, old),
+          "globex.person has ciphertexts of this key",
+          "declare the tenants in a Tenants bean");
+
+      database.execute("update globex.person set name = 'of another application'");
+      assertThat(names.count(RotatingKeyset.ID, old)).isZero();
+    } finally {
+      database.execute("drop table globex.person", "drop schema globex");
+    }
+  }
+
+  @Test
+  void countsBesideASchemaThatTheUserMayNotRead() throws Exception {
+    fill(POSTGRESQL);
+    POSTGRESQL.execute(
+        "grant all on person to clerk", "create schema auth", "create table auth.person (id int)");
+    try {
+      assertReencryptsAll(names(clerk, "person"));
+    } finally {
+      POSTGRESQL.execute("drop schema auth cascade");
+    }
+  }
+
   @Test
   void failsWhenAViewCallsAFunctionThatReturnsASet() throws Exception {
     fill(POSTGRESQL);

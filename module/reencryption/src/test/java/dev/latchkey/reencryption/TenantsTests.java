@@ -98,6 +98,39 @@ final class TenantsTests {
   }
 
   @Test
+  void failsWhenARouteThatShouldHoldTheSameRowsStillHasCiphertextsOfTheKey() throws Exception {
+    fill();
+    Reencryption<Long> same = names(routing, Tenants.sameRows());
+    same.run();
+
+    assertRefused(
+        () -> same.count(RotatingKeyset.ID, old),
+        "the route b of the DataSource has ciphertexts of this key");
+
+    Reencryption.of(texts, column(databases.get("b"))).run();
+    assertThat(same.count(RotatingKeyset.ID, old)).isZero();
+  }
+
+  @Test
+  void leavesTheTableOfAnotherSchemaToItsOwnCount() throws Exception {
+    DataSource database = databases.get("a");
+    JdbcTemplate jdbc = new JdbcTemplate(database);
+    jdbc.execute("create schema archive; create table archive.person (id bigint, name text)");
+    jdbc.update("insert into archive.person values (1, ?)", texts.encrypt("a"));
+    Reencryption<Long> current = Reencryption.of(texts, column(database));
+    Reencryption<Long> archive =
+        Reencryption.of(
+            texts,
+            JdbcColumn.of(database, "archive.person", "id", Long.class, "name")
+                .asMarkedText("lk:"));
+    CountsByTable count =
+        new CountsByTable(RotatingKeyset.ID, List.of(current, archive), List.of(old), false);
+
+    assertThat(count.count(current, old)).isZero();
+    assertThat(count.count(archive, old)).isOne();
+  }
+
+  @Test
   void findsARouterInAPoolAndOneWithoutSpring() {
     try (HikariDataSource pool = new HikariDataSource()) {
       pool.setDataSource(routing);

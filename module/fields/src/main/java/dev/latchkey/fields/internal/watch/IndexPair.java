@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,13 +277,10 @@ final class IndexPair implements ColumnPair, Followed {
   /** A run reports hidden rows, but does not look in the schemas of undeclared tenants. */
   private <I> Optional<LatchkeyException> undeclaredTenant(Column<I> direct, KeysetMetadata keys) {
     List<Column<I>> tenants =
-        places(IndexPair::failUnlessSlow).stream()
-            .map(Column::route)
-            .filter(route -> route.tenant() != null)
-            .map(direct::on)
-            .toList();
+        places(IndexPair::failUnlessSlow).stream().map(Column::route).map(direct::on).toList();
     return tenants.isEmpty()
         ? Optional.empty()
-        : OtherTenants.inOtherSchemas(tenants, other -> probe(other, keys).indexed(1).size());
+        : OtherTenants.inOtherSchemas(
+            tenants, Stream.empty(), other -> probe(other, keys).indexed(1).size());
   }
 }

@@ -30,6 +30,12 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
             tenant == null ? "" : " of tenant " + Printable.name(tenant));
   }
 
+  /** Returns whether the table and the column have these names, in any schema and in any case. */
+  public boolean isNamed(String table, String column) {
+    return SqlName.of(sql.table()).name().equalsIgnoreCase(SqlName.of(table).name())
+        && SqlName.of(sql.column()).name().equalsIgnoreCase(SqlName.of(column).name());
+  }
+
   /** The same column, as another route shows it. */
   public Column<I> on(Route other) {
     return new Column<>(sql, encoding, other);

@@ -21,9 +21,13 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Looks for rows to which none of the declared tenants leads. */
+/** Looks for rows to which neither the data source nor a declared tenant leads. */
 public final class OtherTenants {
+
+  private static final Logger logger = LoggerFactory.getLogger(OtherTenants.class);
 
   private OtherTenants() {}
 
@@ -61,21 +65,58 @@ public final class OtherTenants {
   }
 
   /**
-   * A table of the same name in a further schema that has ciphertexts of a key. Other rows show
-   * nothing, since such a table may belong to another application.
+   * Returns a route that has ciphertexts of a key, although it is declared to hold the same rows as
+   * the primary, which has none. A route that is not reachable is taken for a replica.
    *
    * @param ofKey counts the ciphertexts of that key
    */
-  public static <I> Optional<LatchkeyException> inOtherSchemas(
-      List<Column<I>> tenants, ToLongFunction<Column<I>> ofKey) {
-    Set<Relation> reached = new HashSet<>();
-    for (Column<I> tenant : tenants) {
-      tenant
-          .query("counted", each -> Optional.ofNullable(tenant.entry(each).origin()))
-          .ifPresent(reached::add);
+  public static <I> Optional<LatchkeyException> withOtherRows(
+      Column<I> primary, ToLongFunction<Column<I>> ofKey) {
+    Router router = DataSources.router(primary.route().dataSource());
+    Map<String, DataSource> targets = router == null ? Map.of() : router.targets();
+    String own = targets.isEmpty() ? "" : primary.query("counted", each -> place(primary, each));
+    for (Map.Entry<String, DataSource> target : targets.entrySet()) {
+      Column<I> other = primary.on(Route.toPrimary(target.getValue()));
+      try {
+        if (!other.query("counted", each -> place(other, each)).equals(own)
+            && ofKey.applyAsLong(other) > 0) {
+          return Optional.of(
+              primary.hidden(
+                  new BlindSpot(
+                      "the %s of the DataSource has ciphertexts of this key, unlike the default route"
+                          .formatted(target.getKey()),
+                      "If it belongs to a tenant, declare the tenants instead of Tenants.sameRows()."
+                          + " If it is a replica, wait until it has caught up.")));
+        }
+      } catch (RuntimeException ex) {
+        logger.debug("The {} are not counted on the {}", other.what(), target.getKey());
+      }
     }
+    return Optional.empty();
+  }
+
+  /**
+   * A table of the same name in a further schema that has ciphertexts of a key. Other rows show
+   * nothing, since such a table may belong to another application.
+   *
+   * @param tenants the column of each tenant, or the one column if there are no tenants
+   * @param declared columns that have counts of their own
+   * @param ofKey counts the ciphertexts of that key
+   */
+  public static <I> Optional<LatchkeyException> inOtherSchemas(
+      List<Column<I>> tenants, Stream<Column<?>> declared, ToLongFunction<Column<I>> ofKey) {
     Column<I> any = tenants.get(0);
     Map<String, Relation> namesakes = any.query("counted", each -> any.entry(each).namesakes());
+    if (namesakes.size() < 2) {
+      return Optional.empty();
+    }
+    Set<Relation> reached = new HashSet<>();
+    Stream.concat(tenants.stream(), declared)
+        .forEach(
+            column ->
+                column
+                    .query("counted", each -> Optional.ofNullable(column.entry(each).origin()))
+                    .ifPresent(reached::add));
     for (Map.Entry<String, Relation> each : namesakes.entrySet()) {
       Column<I> other = new Column<>(any.sql().in(each.getKey()), any.encoding(), any.route());
       if (!reached.contains(each.getValue()) && hasAny(other, ofKey)) {
@@ -85,8 +126,12 @@ public final class OtherTenants {
                     new BlindSpot(
                         "%s has ciphertexts of this key, but belongs to no declared tenant"
                             .formatted(each.getValue()),
-                        "Add its tenant to the Tenants bean. If it is a copy that you no longer"
-                            + " need, drop it.")));
+                        (any.route().tenant() == null
+                                ? "If the DataSource switches the schema, declare the tenants in a"
+                                    + " Tenants bean. Otherwise, declare a Reencryption bean for"
+                                    + " that table."
+                                : "Add its tenant to the Tenants bean.")
+                            + " If it is a copy that you no longer need, drop it.")));
       }
     }
     return Optional.empty();

@@ -105,9 +105,10 @@
  *       tenant.
  *   <li>A target of the routing data source has rows, but belongs to no declared tenant. This
  *       includes the default target.
- *   <li>A schema that belongs to no declared tenant has a table of the same name, with ciphertexts
- *       of the key.
  * </ul>
+ *
+ * <p>With or without tenants, a count that finds no ciphertext of a key fails if a table of the
+ * same name in another schema has some, or if a route that should hold the same rows has some.
  */
 @NullMarked
 package dev.latchkey.reencryption.internal.jdbc;
