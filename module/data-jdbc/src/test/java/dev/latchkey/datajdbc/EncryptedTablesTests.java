@@ -185,6 +185,25 @@ class EncryptedTablesTests {
   }
 
   @Test
+  void failsTheFirstDeploymentWhileOnlyAKeyOnTheCiphertextKeepsValuesUnique() {
+    jdbc.execute(
+        "create table memo (id bigint primary key, body varchar(255), constraint one unique (body))");
+    ApplicationContextRunner known =
+        application.withBean(
+            RelationalManagedTypes.class, () -> RelationalManagedTypes.from(Memo.class));
+
+    known.run(
+        context ->
+            assertThat(context).getFailure().hasMessageContaining("has a unique constraint"));
+
+    known
+        .withPropertyValues("latchkey.fields.plaintext.memo.body=write")
+        .run(context -> assertThat(context).hasNotFailed());
+    jdbc.execute("alter table memo add body_index varbinary(21) unique");
+    known.run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
   void namesAPlaintextRowAtStartupAndADamagedRowWhenItIsRead() {
     jdbc.execute("create table memo (id bigint primary key, body varchar(255))");
     jdbc.execute("insert into memo values (7, 'seed')");

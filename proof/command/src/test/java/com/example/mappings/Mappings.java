@@ -43,7 +43,9 @@ public final class Mappings {
   public static class Address {
     static final Address NONE = new Address();
 
-    @Encrypted(value = "people", index = @BlindIndex(keyset = "streets"))
+    @Encrypted(
+        value = "people",
+        index = @BlindIndex(keyset = "streets", normalization = Normalization.UNICODE))
     String streetName;
 
     @AttributeOverride(name = "code", column = @Column(name = "doorCode"))
@@ -69,7 +71,13 @@ public final class Mappings {
     Door gate;
 
     @Column(name = "[from]")
-    @Encrypted(value = "people", index = @BlindIndex(keyset = "streets", column = "`fromHash`"))
+    @Encrypted(
+        value = "people",
+        index =
+            @BlindIndex(
+                keyset = "streets",
+                normalization = Normalization.UNICODE,
+                column = "`fromHash`"))
     String sender;
   }
 

@@ -25,6 +25,7 @@ import dev.latchkey.jpa.column.internal.ColumnType;
 import dev.latchkey.jpa.column.internal.DeclaredLimits;
 import dev.latchkey.jpa.column.internal.FormerConverter;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
+import dev.latchkey.jpa.column.internal.StatedElement;
 import dev.latchkey.jpa.index.internal.HiddenIndex;
 import jakarta.persistence.AttributeConverter;
 import java.io.Serializable;
@@ -80,6 +81,7 @@ public final class EncryptedAttribute implements UserType<Object> {
   private final boolean isMutable;
   private final boolean isBound;
   private final @Nullable BlindIndex index;
+  private final boolean statesNormalization;
   private final @Nullable FormerCipher former;
   private final Map<String, Column> rowColumns = new LinkedHashMap<>();
   private final Set<String> rowWriters = new HashSet<>();
@@ -96,7 +98,9 @@ public final class EncryptedAttribute implements UserType<Object> {
       ColumnType column,
       DeclaredLimits limits,
       @Nullable BlindIndex index,
+      boolean statesNormalization,
       ServiceRegistry services) {
+    this.statesNormalization = statesNormalization;
     this.former = FormerConverter.of(attribute, services);
     this.limits = limits;
     this.attribute = attribute;
@@ -135,6 +139,10 @@ public final class EncryptedAttribute implements UserType<Object> {
         column,
         new DeclaredLimits(name, member, dialect),
         index(name, annotation, indexes),
+        DeclaredEncryption.hasIndex(annotation)
+            && (annotation.index().normalization() != Normalization.UNICODE
+                || StatedElement.isOn(
+                    member.toJavaMember(), Encrypted.class, "index.normalization")),
         services);
   }
 
@@ -259,6 +267,11 @@ public final class EncryptedAttribute implements UserType<Object> {
   /** The index of its values, if it is searchable. */
   public @Nullable BlindIndex index() {
     return index;
+  }
+
+  /** Returns whether the annotation names the normalization of the index. */
+  boolean statesNormalization() {
+    return statesNormalization;
   }
 
   /** The column of each attribute that identifies the row, now or formerly. */

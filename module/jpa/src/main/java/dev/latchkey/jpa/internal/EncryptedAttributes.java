@@ -150,11 +150,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
       EncryptedAttribute attribute, SharedSessionContractImplementor session) {
     EncryptedColumns.InDatabase columns = searched;
     if (columns != null) {
-      columns.requireSearchable(
-          attribute.declared(),
-          FactoryDataSource.isPerTenant(session.getFactory())
-              ? session.getTenantIdentifier()
-              : null);
+      columns.requireSearchable(attribute.declared(), Sessions.ownTenant(session));
     }
   }
 

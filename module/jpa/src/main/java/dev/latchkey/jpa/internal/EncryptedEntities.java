@@ -94,8 +94,14 @@ public final class EncryptedEntities implements Integrator {
     SessionWrites sessions = new SessionWrites();
     WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);
+    DuplicateGuard duplicates = new DuplicateGuard(columns.uniqueKeys());
+    steps.add(duplicates);
     steps.register(listeners);
-    attributes.guardedBy(writes::require);
+    attributes.guardedBy(
+        (entity, type, value, session) -> {
+          writes.require(entity, type, value, session);
+          duplicates.afterBulk(type, value, session);
+        });
     for (PersistentClass entity : metadata.getEntityBindings()) {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
       attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
@@ -111,6 +117,8 @@ public final class EncryptedEntities implements Integrator {
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (schema == Action.VALIDATE) {
       columns.checkDefinitions(); // before Hibernate refuses a type without saying how to alter it
+    } else if (schema == Action.UPDATE) {
+      columns.checkNewIndexes();
     }
     factory.addObserver(
         new SessionFactoryObserver() {

@@ -125,6 +125,8 @@ final class MappedTables {
                 next == null || table.getColumn(next) == null ? null : name(next),
                 index,
                 attribute.annotation().index().normalization(),
+                attribute.statesNormalization(),
+                attribute.annotation().index().formerly().length > 0,
                 String.class.equals(attribute.returnedClass())
                     && attribute.declared().form() == StoredForm.TEXT
                     && attribute.declared().cipher().former() == null,

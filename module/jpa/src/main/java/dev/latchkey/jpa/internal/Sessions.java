@@ -20,6 +20,13 @@ final class Sessions {
     return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
   }
 
+  /** Returns the tenant whose own tables a session uses; null if all tenants share the tables. */
+  static @Nullable String ownTenant(SharedSessionContractImplementor session) {
+    return FactoryDataSource.isPerTenant(session.getFactory())
+        ? session.getTenantIdentifier()
+        : null;
+  }
+
   /**
    * Whether a query before an update must lock the row, as the update will. In InnoDB, an update
    * does not fix the snapshot of its transaction, but a query without a lock does.

@@ -57,6 +57,9 @@ class RunActionsIntegrationTests {
   private static final String FULL_DISK =
       "create trigger disk before update on account for each row execute function full_disk()";
 
+  private static final String UNIQUE =
+      "create unique index one on account (email_index) where email_index is not null";
+
   private final MutableClock clock = new MutableClock(Instant.now());
   private final KeysetStore store = new MemoryKeysetStore(clock);
   private final KeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
@@ -65,7 +68,7 @@ class RunActionsIntegrationTests {
           .create()
           .execute(
               "create table account (id bigint primary key, email text, email_index bytea)",
-              "create unique index on account (email_index) where email_index is not null",
+              UNIQUE,
               "create function full_disk() returns trigger language plpgsql as $$begin raise disk_full; end$$");
   private String mode = "refuse";
   private Class<?> entity = Account.class;
@@ -107,8 +110,9 @@ class RunActionsIntegrationTests {
     serve(it -> it.save(account(1, "ann@x")));
     act(0, "action=rotate keyset=index force=true");
     clock.advance(Duration.ofHours(1));
+    schema.execute("drop index one"); // or the save would look for the duplicate
     serve(it -> it.save(account(2, "ann@x")));
-    schema.execute(FULL_DISK);
+    schema.execute(UNIQUE, FULL_DISK);
 
     assertThat(act(1, "action=reencrypt keyset=index"))
         .contains("disk is full", "Keep writes paused");
@@ -156,7 +160,10 @@ class RunActionsIntegrationTests {
   @Test
   void pausesAFirstEncryptionAndSaysWhatThatHoldsBack() {
     mode = "accept";
-    schema.execute("insert into account select n, n || '@x' from generate_series(1, 1200) n");
+    schema.execute(
+        "drop index one", // no save can search in the place of a deferred key
+        "alter table account add unique (email_index) initially deferred",
+        "insert into account select n, n || '@x' from generate_series(1, 1200) n");
     serve(
         it -> {
           it.keyset("customers").perform(KeyAction.REENCRYPT, null, false, "alice", 1L);

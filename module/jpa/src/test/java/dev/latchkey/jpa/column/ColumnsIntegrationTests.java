@@ -177,7 +177,7 @@ class ColumnsIntegrationTests {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void refusesAColumnToWhichAForeignKeyRefers(Database database, CapturedOutput output) {
+  void refusesAColumnToWhichAForeignKeyRefers(Database database) {
     Schema schema =
         memos(database, "varchar(255) unique")
             .execute(
@@ -190,19 +190,20 @@ class ColumnsIntegrationTests {
     LatchkeyException refusal = refusal(version);
     assertThat(refusal).hasMessageContaining("has a foreign key that refers to it");
     follow(refusal, schema);
+    assertThat(refusal(version)).hasMessageContaining("Column memo.body has a unique constraint");
+    run(version.withPropertyValues("latchkey.fields.plaintext.memo.body=write"), recording -> {});
 
     run(
         version,
         application -> assertThat(application.reencrypt("customers").reencrypted()).isOne());
     assertThat(schema.text("select body from copy")).isEqualTo("text");
-    assertThat(output).contains("Column memo.body has a unique constraint");
   }
 
   @Tag("thorough")
   @ParameterizedTest
   @EnumSource(names = "H2")
-  void refusesAColumnToWhichAForeignKeyRefersOnH2(Database database, CapturedOutput output) {
-    refusesAColumnToWhichAForeignKeyRefers(database, output);
+  void refusesAColumnToWhichAForeignKeyRefersOnH2(Database database) {
+    refusesAColumnToWhichAForeignKeyRefers(database);
   }
 
   @ParameterizedTest
@@ -215,6 +216,10 @@ class ColumnsIntegrationTests {
                     + " foreign key (body) references memo (body) on update cascade)",
                 "insert into memo values (1, null, 'text')",
                 "insert into copy values ('text')");
+    run( // records the column, whose unique key has to stay
+        version(schema, keys, Memo.class)
+            .withPropertyValues("latchkey.fields.plaintext.memo.body=write"),
+        application -> {});
 
     run(
         version(schema, keys, Memo.class),
@@ -250,15 +255,15 @@ class ColumnsIntegrationTests {
         memos(Database.POSTGRESQL, "text, Ärger varchar(60)")
             .execute("create unique index on memo (lower(Ärger))");
 
-    run(
-        version(schema, keys, Foreign.class)
-            .withPropertyValues(
-                "spring.jpa.hibernate.naming.physical-strategy="
-                    + "org.hibernate.boot.model.naming.PhysicalNamingStrategyStandardImpl"),
-        application ->
-            assertThat(output)
-                .contains(
-                    "Memo.Ärger is a character varying(60)", "Memo.Ärger has a unique constraint"));
+    LatchkeyException refusal =
+        refusal(
+            version(schema, keys, Foreign.class)
+                .withPropertyValues(
+                    "spring.jpa.hibernate.naming.physical-strategy="
+                        + "org.hibernate.boot.model.naming.PhysicalNamingStrategyStandardImpl"));
+
+    assertThat(refusal).hasMessageContaining("Memo.Ärger has a unique constraint");
+    assertThat(output).contains("Memo.Ärger is a character varying(60)");
   }
 
   @Entity(name = "Memo")

@@ -56,6 +56,10 @@ class TableProblemsIntegrationTests {
   void movesAKeyThatIsOnlyInTheSchemaIfItsStepWasSkipped() {
     Schema schema = accounts();
     run(
+        version(schema, keys, Account.class)
+            .withPropertyValues("latchkey.fields.plaintext.account.email=write"),
+        application -> {});
+    run(
         version(schema, keys, Account.class),
         application -> {
           followProblem("admits duplicates", application, schema);

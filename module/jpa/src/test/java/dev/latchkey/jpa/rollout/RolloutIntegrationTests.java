@@ -57,7 +57,7 @@ class RolloutIntegrationTests {
               List.of("id"),
               List.of(),
               new ColumnNeeds.Index(
-                  "email_index", null, "index", Normalization.UNICODE, true, List.of()),
+                  "email_index", null, "index", Normalization.UNICODE, true, true, List.of()),
               null));
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.jpa.Application;
@@ -217,7 +218,11 @@ class RestoredRowsIntegrationTests {
   }
 
   private boolean acceptsDuplicate(Application application) {
-    Throwable failure = catchThrowable(() -> application.save(Login.of(99, "1@x")));
+    byte[] index = application.context().getBean(BlindIndexes.class).of("index").toStore("1@x");
+    Throwable failure =
+        catchThrowable(
+            () ->
+                schema.jdbc().sql("insert into login values (99, null, ?)").param(index).update());
     if (failure != null) {
       assertThat(failure).hasStackTraceContaining("duplicate key");
     }

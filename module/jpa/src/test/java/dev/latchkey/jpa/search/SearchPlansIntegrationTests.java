@@ -88,6 +88,12 @@ class SearchPlansIntegrationTests {
         create table account (id bigint primary key, visits int, email varchar(700) unique,
           email_index varbinary(21), token varbinary(255) unique, token_index varbinary(21),
           key (email_index), key (token_index))""");
+    run( // records the columns, whose unique keys stay
+        version(schema, keys, Account.class)
+            .withPropertyValues(
+                "latchkey.fields.plaintext.account.email=write",
+                "latchkey.fields.plaintext.account.token=write"),
+        application -> {});
     for (String mode : List.of("refuse", "accept", "write")) {
       run(
           version(schema, keys, Account.class)

@@ -14,6 +14,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.proof.advice.schema.Trait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -72,15 +73,12 @@ enum Course {
       rollout.stopAll();
       operator.migrateInPause();
       rollout.start(ACCEPT);
-      rollout.newest().shop().registerAgain(7, 9_999);
 
-      assertThatThrownBy(() -> operator.request(REENCRYPT))
-          .hasMessageContaining("the failures of")
-          .hasMessageFindingMatch("\\b7\\b");
-      rollout.project().execute("delete from {table} where id = 9999");
-      rollout.compareReads("After the action has failed");
+      assertThatThrownBy(() -> rollout.newest().shop().registerAgain(7, 9_999))
+          .hasStackTraceContaining("duplicate key");
+      rollout.compareReads("Before the action");
       operator.request(REENCRYPT);
-      rollout.compare("After the second action");
+      rollout.compare("After the action");
     }
   },
 
@@ -243,7 +241,7 @@ enum Course {
     }
   },
 
-  /** The index distinguishes case although the column does not, until a warning is followed. */
+  /** An existing index distinguishes case, unlike its column, until a warning is followed. */
   WITH_LATE_CASE_FOLDING {
     @Override
     Set<Trait> requiredTraits() {
@@ -252,8 +250,10 @@ enum Course {
 
     @Override
     void follow(Operator operator, Rollout rollout) throws IOException {
+      operator.stateNormalizations(List.of("normalization = UNICODE"));
       operator.skimReport();
       operator.migrate();
+      operator.stateNormalizations(List.of());
       runIn(WRITE, operator, rollout);
       operator.migrate();
       runIn(ACCEPT, operator, rollout);

@@ -85,6 +85,12 @@ final class Operator {
     return true;
   }
 
+  /** Gives each {@code @BlindIndex} these elements. */
+  void stateNormalizations(List<String> elements) throws IOException {
+    blueprint.attributes().forEach(each -> indexOptions.put(each, elements));
+    compile();
+  }
+
   private void compile() throws IOException {
     Map<Attribute, List<String>> options = new HashMap<>();
     for (Attribute each : blueprint.attributes()) {
@@ -199,7 +205,7 @@ final class Operator {
         .doesNotContain("-- 1.", "-- 2.", "-- 3.", "=write", "Before step");
   }
 
-  /** The status asks for the run, and for paused writes only if the address is unique. */
+  /** The status asks for the run, and for paused writes only if the unique key is deferred. */
   void expectRunToBeDue() {
     rollout.newest().context().getBeanProvider(Inspectable.class).forEach(Inspectable::inspect);
     List<Problem> attention = rollout.newest().attention();
@@ -211,7 +217,7 @@ final class Operator {
         .noneMatch(each -> each.contains(".note") && each.contains("paused"))
         .filteredOn(each -> each.contains(blueprint.table() + "." + blueprint.email().column()))
         .singleElement()
-        .matches(each -> each.contains("paused") == (blueprint.key() != KeyForm.NOT_UNIQUE));
+        .matches(each -> each.contains("paused") == (blueprint.key() == KeyForm.DEFERRED));
   }
 
   /** The file with the statements that are due; empty if there are none. */
@@ -294,6 +300,11 @@ final class Operator {
       } catch (RuntimeException ex) {
         advice = Advice.of(ex);
         transcript.note("Startup fails in " + mode, advice.text());
+        if (advice.statements().isEmpty() && advice.text().contains("with the mode write")) {
+          deploy(Plaintext.WRITE);
+          request(KeyAction.REENCRYPT);
+          continue;
+        }
         assertThat(advice.statements()).as("the statements of: %s", advice.text()).isNotEmpty();
         removeObstacles(advice);
         execute(advice);

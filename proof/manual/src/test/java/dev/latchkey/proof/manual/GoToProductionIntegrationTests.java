@@ -184,8 +184,9 @@ class GoToProductionIntegrationTests {
     JdbcClient database = JdbcClient.create(database(profile));
 
     RestClient application = server.serve("java -jar shop.jar");
-    Awaitility.await().until(() -> server.log().contains("index-unguarded"));
-    assertThat(server.log()).containsOnlyOnce("action=reencrypt");
+    Awaitility.await().until(() -> server.log().contains("plaintext-left"));
+    assertThat(server.log()).containsOnlyOnce("action=reencrypt").doesNotContain("index-unguarded");
+    assertThat(register(3, ALICE, application)).isEqualTo("taken");
     for (String line : section.first("sh").lines().toList()) {
       guide.printed.append(server.type(line.replace("/mnt/backups", backups.toString()), 0));
     }

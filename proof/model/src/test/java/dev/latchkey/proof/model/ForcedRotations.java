@@ -3,7 +3,9 @@ package dev.latchkey.proof.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.key.rotation.KeyAction;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,12 +146,21 @@ final class ForcedRotations {
     return emails.stream().anyMatch(email -> accepts(instance, email));
   }
 
+  /** Asks the constraint alone. A save also searches, but misses a concurrent save. */
   private static boolean accepts(Instance instance, String email) {
+    byte[] index = instance.context().getBean(BlindIndexes.class).of(Column.INDEXES).toStore(email);
     try (Session session = instance.sessions().openSession()) {
       session.beginTransaction();
       try {
-        session.persist(new Guest(0, email));
-        session.flush();
+        session.doWork(
+            connection -> {
+              try (PreparedStatement insert =
+                  connection.prepareStatement(
+                      "insert into guest (id, email_index) values (0, ?)")) {
+                insert.setBytes(1, index);
+                insert.executeUpdate();
+              }
+            });
         return true;
       } catch (ConstraintViolationException ex) {
         return false;

@@ -338,6 +338,14 @@ public final class KeysetData implements DataReencryption.Keyset {
     return references.isEmpty();
   }
 
+  /**
+   * Reads the stored names, and returns whether no instance has registered this data so far. If the
+   * store fails, that is unknown, and the result is false.
+   */
+  public boolean isNew(String name) {
+    return registered.isNew(name);
+  }
+
   /** Adds the names of data from the store that the keyset was moved out of. */
   public void inherit(ReferenceNames.Names names) {
     registered.inherit(names);

@@ -96,6 +96,16 @@ final class RegisteredData {
     known = known.keeping(earlier);
   }
 
+  /** Returns whether the store proves that a name is not registered. Writes nothing. */
+  boolean isNew(String name) {
+    try {
+      return !store.load(keyset).keeping(known).data().containsKey(name);
+    } catch (RuntimeException ex) { // the exchange after startup reports it
+      logger.debug("Keyset {}: the names of its data are unknown", keyset.name(), ex);
+      return false;
+    }
+  }
+
   /** Whether there is a name to store. */
   boolean hasNames() {
     return !references.listed().isEmpty() || !known.data().isEmpty();

@@ -306,11 +306,13 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
                     ? naming.index(columnName(field))
                     : naming.physical(named, naming::column));
     String next = annotations.text("Encrypted", "index.nextColumn");
+    String normalization = annotations.text("Encrypted", "index.normalization");
     return new Index(
         column,
         next == null ? null : naming.physical(next, naming::column),
         String.valueOf(annotations.text("Encrypted", "index.keyset")),
-        constant(annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE),
+        constant(normalization, Normalization.UNICODE),
+        normalization != null,
         annotations.value("Encrypted", "index.formerly") instanceof List<?> names
             ? names.stream().map(each -> constant(each.toString(), Normalization.UNICODE)).toList()
             : List.of(),

@@ -56,17 +56,39 @@ class PauseIntegrationTests extends ClubProject {
     failsOnlyForDuplicates();
   }
 
+  @Test
+  void savesNoMigrationWhileOnlyTheCollationIgnoresCase() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    compile(Club.Guest.class);
+    jdbc.execute(
+        "create table club_guest (id bigint primary key, login varchar(40), address text, phone text)");
+
+    assertThat(saveWithPause().out())
+        .contains("Before step 1: The collation", "CASE_FOLD", "No statement can run now");
+    assertThat(save("V1__prepare.sql").code()).isOne();
+    assertThat(migrations).doesNotExist();
+
+    jdbc.execute("alter table club_guest modify login varchar(40) collate utf8mb4_bin");
+    assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("Before step");
+  }
+
+  @Test
+  void asksForPausedWritesIfNoSaveCanSearchInThePlaceOfTheKey() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute(MEMBERS.replace("unique", "unique initially deferred"));
+    jdbc.execute("insert into club_member values (1, 'rene@a')");
+
+    assertThat(saveWithPause().out()).contains("Keep writes to club_member.email paused");
+  }
+
   private void failsOnlyForDuplicates() throws IOException {
     compile(Club.Member.class);
     jdbc.execute(
         "insert into club_member values (1, 'rene@a'), (2, 'rené@a'), (3, 'rene@a '), (4, null), (5, null)");
     assertThat(saveWithPause().out())
-        .contains(
-            "Saved to",
-            "email=accept",
-            "Keep writes to club_member.email paused",
-            "Table club_member needs free space")
-        .doesNotContain("=write", "Plaintext.WRITE");
+        .contains("Saved to", "email=accept", "Table club_member needs free space")
+        .doesNotContain("=write", "Plaintext.WRITE", "paused");
     assertThat(Files.readAllLines(project.resolve(FILE)).get(2)).contains("to zero", "way back");
     jdbc.execute("insert into club_member values (6, 'Rene@a')");
 

@@ -87,6 +87,7 @@ class WithH2IntegrationTests extends ClubProject {
   void movesACompositeKeyOfMariaDb() throws IOException {
     useH2(";MODE=MySQL");
     use(MariaDbServer.shared().url(), "");
+    jdbc.execute("alter database %s collate utf8mb4_bin".formatted(schema));
     start(
         Club.Fee.class,
         "create table club_fee (id bigint primary key, club_id bigint, payer varchar(40), amount decimal(19, 2), unique (club_id, payer))");

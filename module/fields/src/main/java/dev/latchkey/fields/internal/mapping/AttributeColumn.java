@@ -64,6 +64,8 @@ public record AttributeColumn(
    *
    * @param next the next column, with which the key of a unique index rotates; null if there is
    *     none
+   * @param statesNormalization whether the annotation names it, instead of leaving the default
+   * @param hasFormerNormalization whether rows may still have the index of another normalization
    * @param isOfText whether the attribute is a text, which a collation has compared so far
    * @param uniqueKeys the columns of each unique key that the mapping has for the index, without
    *     its twins on next columns
@@ -73,6 +75,8 @@ public record AttributeColumn(
       @Nullable String next,
       BlindIndex index,
       Normalization normalization,
+      boolean statesNormalization,
+      boolean hasFormerNormalization,
       boolean isOfText,
       List<List<String>> uniqueKeys) {
 
@@ -275,7 +279,7 @@ public record AttributeColumn(
    * Reads the plaintext of a row; null for a ciphertext, and for unreadable plaintext, which the
    * run reports on its own.
    */
-  private @Nullable Object plaintext(ResultSet row) throws SQLException {
+  public @Nullable Object plaintext(ResultSet row) throws SQLException {
     byte[] stored = stored(row);
     try {
       return stored != null && declared.cipher().isPlaintext(stored, form()) ? value(row) : null;

@@ -94,6 +94,7 @@ public record AttributeDescription(
    * A blind index.
    *
    * @param next its next column; null if it has none
+   * @param statesNormalization whether the annotation names it, instead of leaving the default
    * @param uniqueKeys the columns of all unique keys of the entity, without quotes
    */
   public record Index(
@@ -101,6 +102,7 @@ public record AttributeDescription(
       @Nullable String next,
       String keyset,
       Normalization normalization,
+      boolean statesNormalization,
       List<Normalization> formerly,
       List<List<String>> uniqueKeys) {}
 

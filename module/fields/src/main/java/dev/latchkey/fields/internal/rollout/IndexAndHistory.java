@@ -97,6 +97,8 @@ record IndexAndHistory(
                         null,
                         new BlindIndexes(keys).of(keyset, each),
                         each,
+                        declared.statesNormalization(),
+                        !declared.formerly().isEmpty(),
                         isOfText,
                         List.of()))
             .toList();

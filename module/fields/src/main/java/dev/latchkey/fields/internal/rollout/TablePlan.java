@@ -6,6 +6,7 @@ import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.fields.internal.value.PlaintextSpellings;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.ddl.Change;
 import dev.latchkey.sql.internal.ddl.Ddl;
@@ -136,10 +137,30 @@ final class TablePlan {
         .flatMap(each -> Stream.ofNullable(each.index()));
   }
 
-  /** The columns whose unique key misses the old rows until they are encrypted. */
+  /** The columns whose old rows neither a unique key nor a write finds until they are encrypted. */
   Stream<Position> uniqueAfterRun() {
     boolean lacksIndexes = isInSteps() ? hasPause : awaitsIndexes;
-    return before(Stage.ENCRYPT).filter(each -> lacksIndexes && isUnique(each));
+    return before(Stage.ENCRYPT)
+        .filter(each -> lacksIndexes && isUnique(each) && !isSearched(each));
+  }
+
+  /** Returns whether the application can search the plaintext rows for a duplicate. */
+  private boolean isSearched(Position column) {
+    return verdicts()
+            .flatMap(each -> each.rules().stream())
+            .filter(rule -> rule.values().contains(column.attribute().column()))
+            .allMatch(
+                rule ->
+                    rule.isDecidable()
+                        && columns.keySet().stream()
+                            .filter(each -> rule.values().contains(each.column()))
+                            .allMatch(TablePlan::hasCertainPlaintext))
+        && hasCertainPlaintext(column.attribute());
+  }
+
+  private static boolean hasCertainPlaintext(AttributeDescription attribute) {
+    return attribute.encryption().converter() == null
+        && PlaintextSpellings.of(attribute.type(), attribute.form()) != null;
   }
 
   private boolean isUnique(Position column) {

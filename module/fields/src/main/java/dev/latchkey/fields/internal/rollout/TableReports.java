@@ -389,6 +389,7 @@ final class TableReports {
             index.next() == null ? null : sql.apply(index.next()),
             index.keyset(),
             index.normalization(),
+            index.statesNormalization(),
             attribute.type() == String.class
                 && attribute.form() == StoredForm.TEXT
                 && attribute.encryption().converter() == null,

@@ -47,8 +47,22 @@ record CollationRules(Examination table) {
     }
   }
 
-  /** Whether the database ignores case. A key that does so on purpose weighs more. */
+  /**
+   * Returns whether the database ignores case against the team's intention. Until the index exists,
+   * its normalization is free to choose. A key that ignores case on purpose weighs more.
+   */
   private boolean judgeCase(Column column, ColumnNeeds.Index index) throws SQLException {
+    ColumnNeeds needs = column.needs();
+    if (column.index() == null && !index.statesNormalization() && isEqual(needs, "a", "A")) {
+      table.add(
+          Finding.obstacle(
+              needs,
+              Weight.BLOCKS,
+              Step.PREPARE,
+              difference("collation", column, index)
+                  + ". To distinguish case instead, state the normalization UNICODE"));
+      return true;
+    }
     KeyTranslation translation = KeyTranslation.of(table);
     Optional<TableIndex> key =
         table.indexes().stream()
@@ -58,22 +72,25 @@ record CollationRules(Examination table) {
                     translation.applies(
                         each, column, "lower", "upper", "lcase", "ucase", "casefold", "citext"))
             .findFirst();
-    if (key.isEmpty() && !isEqual(column.needs(), "a", "A")) {
+    if (key.isPresent()) {
+      String text = difference("key " + key.get().name(), column, index);
+      table.add(
+          key.get().isUnique()
+              ? Finding.obstacle(needs, Weight.PROBLEM, Step.CONSTRAIN, text)
+              : Finding.of(needs, Weight.PROBLEM, text));
+      return true;
+    }
+    if (index.statesNormalization() || !isEqual(needs, "a", "A")) {
       return false;
     }
-    String text =
-        ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
-                + " no longer finds a@x, and a unique constraint admits both. %s")
-            .formatted(
-                key.map(each -> "key " + each.name()).orElse("collation"),
-                column.needs(),
-                column.needs().attribute(),
-                toFoldCase(column, index));
-    table.add(
-        key.filter(TableIndex::isUnique).isPresent()
-            ? Finding.obstacle(column.needs(), Weight.PROBLEM, Step.CONSTRAIN, text)
-            : Finding.of(column.needs(), key.isPresent() ? Weight.PROBLEM : Weight.CAVEAT, text));
+    table.add(column, Weight.CAVEAT, difference("collation", column, index));
     return true;
+  }
+
+  private static String difference(String cause, Column column, ColumnNeeds.Index index) {
+    return ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
+            + " no longer finds a@x, and a unique constraint admits both. %s")
+        .formatted(cause, column.needs(), column.needs().attribute(), toFoldCase(column, index));
   }
 
   /**

@@ -39,6 +39,7 @@ public record ColumnNeeds(
    *
    * @param name its column
    * @param next its next column; null if it has none
+   * @param statesNormalization whether the annotation names it, instead of leaving the default
    * @param isOfText whether the attribute is a text, which a collation has compared so far
    * @param uniqueKeys the columns of each unique key that the mapping has for the value or the
    *     index
@@ -48,6 +49,7 @@ public record ColumnNeeds(
       @Nullable String next,
       String keyset,
       Normalization normalization,
+      boolean statesNormalization,
       boolean isOfText,
       List<List<String>> uniqueKeys) {
 
@@ -76,6 +78,7 @@ public record ColumnNeeds(
                 index.next(),
                 index.index().keyset(),
                 index.normalization(),
+                index.statesNormalization(),
                 index.isOfText(),
                 index.uniqueKeys()),
         null);
@@ -116,6 +119,7 @@ public record ColumnNeeds(
                 /* next= */ null,
                 index.keyset,
                 index.normalization,
+                index.statesNormalization,
                 /* isOfText= */ false,
                 List.of());
     return new ColumnNeeds(

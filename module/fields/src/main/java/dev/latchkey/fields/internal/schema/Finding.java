@@ -1,7 +1,9 @@
 package dev.latchkey.fields.internal.schema;
 
+import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.ddl.Change;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something in the definition of a table that does not suit the ciphertexts of a column.
@@ -11,6 +13,8 @@ import java.util.List;
  * @param changes those that correct it; empty if that needs a decision
  * @param isObstacle whether a person must act before the statements of its step can run
  * @param isOfNextColumn whether only the rotation of an index needs it, and not the encryption
+ * @param stranded the unique key that accepts every duplicate, because it compares ciphertexts and
+ *     has no twin on the blind index; null for other findings
  * @param remainder the residual risk once the migration of a pause is saved; may be empty
  */
 public record Finding(
@@ -21,6 +25,7 @@ public record Finding(
     List<Change> changes,
     boolean isObstacle,
     boolean isOfNextColumn,
+    @Nullable TableIndex stranded,
     String remainder) {
 
   /** The severity of a finding. Each weight includes the consequences of those before it. */
@@ -45,7 +50,7 @@ public record Finding(
 
   /** A finding without statements. */
   public static Finding of(ColumnNeeds column, Weight weight, String text) {
-    return new Finding(column, weight, text, Step.CONSTRAIN, List.of(), false, false, text);
+    return new Finding(column, weight, text, Step.CONSTRAIN, List.of(), false, false, null, text);
   }
 
   /** Something that a person must remove before the statements of a step can run. */
@@ -58,6 +63,7 @@ public record Finding(
         List.of(),
         true,
         false,
+        null,
         text);
   }
 
@@ -72,16 +78,24 @@ public record Finding(
   }
 
   public Finding correctedIn(Step due, List<Change> corrections) {
-    return new Finding(column, weight, text, due, corrections, false, isOfNextColumn, remainder);
+    return new Finding(
+        column, weight, text, due, corrections, false, isOfNextColumn, stranded, remainder);
   }
 
   public Finding ofNextColumn() {
-    return new Finding(column, weight, text, step, changes, isObstacle, true, remainder);
+    return new Finding(column, weight, text, step, changes, isObstacle, true, stranded, remainder);
+  }
+
+  /** Returns this finding as that of a {@link #stranded} key. */
+  Finding stranding(TableIndex key) {
+    return new Finding(
+        column, weight, text, step, changes, isObstacle, isOfNextColumn, key, remainder);
   }
 
   /** This finding with another {@link #remainder} than its whole text. */
   public Finding leaving(String rest) {
-    return new Finding(column, weight, text, step, changes, isObstacle, isOfNextColumn, rest);
+    return new Finding(
+        column, weight, text, step, changes, isObstacle, isOfNextColumn, stranded, rest);
   }
 
   /** This finding without a {@link #remainder}. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
 
 /**
  * Decides which unique keys the blind indexes of a table need.
@@ -51,6 +52,7 @@ final class KeyRules {
   private final List<TableIndex> existing;
   private final List<TableIndex> created = new ArrayList<>();
   private final List<TableIndex> superseded = new ArrayList<>();
+  private final List<UniqueRule> rules = new ArrayList<>();
 
   /** Takes the indexes of the table as they are after step 1, in the order of the catalog. */
   KeyRules(Examination table, List<TableIndex> altered, IndexNames names) {
@@ -80,6 +82,11 @@ final class KeyRules {
     return created;
   }
 
+  /** Returns what the unique keys of the schema demand of the blind indexes. */
+  List<UniqueRule> rules() {
+    return List.copyOf(rules);
+  }
+
   /** The unique keys that guard the rows once the statements have run. */
   List<TableIndex> resulting() {
     return Stream.concat(
@@ -103,6 +110,7 @@ final class KeyRules {
         existing.stream().sorted(Comparator.comparing(this::coversAnIndex)).toList()) {
       List<Column> values = translation.valuesIn(key);
       if (values.isEmpty()) {
+        UniqueRule.of(key, translation, /* hasMoved= */ true).ifPresent(rules::add);
         continue;
       }
       Optional<TableIndex> moved = translation.onIndexes(key);
@@ -121,6 +129,7 @@ final class KeyRules {
       if (twin.isPresent()) {
         judgeOriginal(key, twin.get(), values);
       } else {
+        UniqueRule.of(moved.get(), translation, /* hasMoved= */ false).ifPresent(rules::add);
         TableIndex successor = forRotation(moved.get());
         move(
             key,
@@ -141,20 +150,22 @@ final class KeyRules {
         .anyMatch(column -> column.isIndexed() && key.covers(column.indexName().name()));
   }
 
-  private void cannotMove(TableIndex key, List<Column> values) {
+  private void cannotMove(TableIndex key, List<Column> values) throws SQLException {
     Column column =
         values.stream().filter(each -> !each.isIndexed()).findFirst().orElse(values.get(0));
     if (!column.isIndexed()) {
-      table.add(
-          column,
-          Weight.PROBLEM,
-          ("Column %s has a unique constraint, %s, which no longer notices equal values once"
-                  + " they are encrypted. Give %s a blind index, or drop the constraint")
-              .formatted(column.needs(), key.name(), column.needs().attribute()));
+      Finding finding =
+          Finding.of(
+              column.needs(),
+              Weight.PROBLEM,
+              ("Column %s has a unique constraint, %s, which no longer notices equal values once"
+                      + " they are encrypted. Give %s a blind index, or drop the constraint")
+                  .formatted(column.needs(), key.name(), column.needs().attribute()));
+      table.add(hasOwnIndex(column) ? finding : stranded(finding, fixedIfNeeded(key, values)));
       return;
     }
     boolean isReplaced = existing.stream().anyMatch(each -> each.covers(column.indexName().name()));
-    table.add(
+    Finding finding =
         Finding.obstacle(
             column.needs(),
             isReplaced ? Weight.PROBLEM : Weight.BLOCKS,
@@ -163,7 +174,39 @@ final class KeyRules {
                     + " Replace it with a key over the whole column, or over a column that the"
                     + " application computes. If it leaves out values such as '', first store null"
                     + " for them, in the rows and in the application")
-                .formatted(key.name(), column.needs())));
+                .formatted(key.name(), column.needs()));
+    table.add(isReplaced ? finding : stranded(finding, key));
+  }
+
+  /**
+   * Returns whether a unique key covers a column that looks like a blind index of the application's
+   * own, such as {@code email_index}. Spring Data JDBC has no other blind indexes.
+   */
+  private boolean hasOwnIndex(Column column) throws SQLException {
+    for (TableIndex key : existing) {
+      for (TableIndex.Part part : key.parts()) {
+        if (StringUtils.startsWithIgnoreCase(part.column(), column.name() + "_")
+            && Column.storesIndexes(
+                ColumnDefinition.find(table.connection(), key.table().text(), part.expression())
+                    .orElse(null))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static TableIndex fixedIfNeeded(TableIndex key, List<Column> values) throws SQLException {
+    return mustStay(key, values) ? key.in(State.FIXED) : key;
+  }
+
+  /** A key that includes the row's ID has never rejected a duplicate. */
+  private static Finding stranded(Finding finding, TableIndex key) {
+    ColumnNeeds column = finding.column();
+    boolean includesId =
+        !column.id().contains(column.name())
+            && column.id().stream().allMatch(each -> key.covers(SqlName.of(each).name()));
+    return includesId ? finding : finding.stranding(key);
   }
 
   private void move(TableIndex key, TableIndex moved, List<Column> values, String differences)
@@ -198,7 +241,8 @@ final class KeyRules {
         }
       }
     }
-    require(successor, values, text + differences, changes);
+    require(successor, values, text + differences, changes)
+        .forEach(each -> table.add(stranded(each, key)));
   }
 
   /** Judges a key over values whose twin over the blind indexes exists. */
@@ -296,18 +340,19 @@ final class KeyRules {
           && hasColumns(column, mapped)) {
         TableIndex named = names.named(forRotation(key));
         require(
-            named,
-            table.columns().stream()
-                .filter(each -> each.isIndexed() && key.covers(each.indexName().name()))
-                .toList(),
-            ("%s is unique in the mapping, but column %s.%s admits duplicates. The new key"
-                    + " has the name %s")
-                .formatted(
-                    column.needs().attribute(),
-                    column.needs().table(),
-                    column.indexName(),
-                    named.name()),
-            create(named));
+                named,
+                table.columns().stream()
+                    .filter(each -> each.isIndexed() && key.covers(each.indexName().name()))
+                    .toList(),
+                ("%s is unique in the mapping, but column %s.%s admits duplicates. The new key"
+                        + " has the name %s")
+                    .formatted(
+                        column.needs().attribute(),
+                        column.needs().table(),
+                        column.indexName(),
+                        named.name()),
+                create(named))
+            .forEach(table::add);
       }
     }
   }
@@ -346,8 +391,11 @@ final class KeyRules {
     return ddl.create(ddl.allowingNulls(key, indexes));
   }
 
-  private void require(TableIndex key, List<Column> values, String text, List<Change> changes) {
+  /** Notes a key that the statements create, and returns the finding for each of its columns. */
+  private List<Finding> require(
+      TableIndex key, List<Column> values, String text, List<Change> changes) {
     created.add(key);
+    List<Finding> findings = new ArrayList<>();
     for (Column column : values) {
       Finding finding =
           Finding.of(
@@ -355,8 +403,9 @@ final class KeyRules {
                   isEarly(values) ? Weight.FATAL : Weight.BLOCKS,
                   text + (isEarly(values) ? "" : fillFirst(values)))
               .correctedIn(Step.CONSTRAIN, changes);
-      table.add(text.endsWith(NO_DIFFERENCE) ? finding.settledByPause() : finding);
+      findings.add(text.endsWith(NO_DIFFERENCE) ? finding.settledByPause() : finding);
     }
+    return findings;
   }
 
   private static boolean isEarly(List<Column> values) {

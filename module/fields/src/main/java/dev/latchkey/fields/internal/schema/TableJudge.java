@@ -39,6 +39,7 @@ public final class TableJudge {
         keys.created(),
         keys.resulting(),
         keys.unique(),
+        keys.rules(),
         withoutIndex,
         types.largeObjects(),
         unguarded,
@@ -52,6 +53,16 @@ public final class TableJudge {
     new TypeRules(table).judge();
     return Ddl.statements(
         table.findings().stream().flatMap(each -> each.changes().stream()).toList());
+  }
+
+  /** Returns what a person has to decide before the index of a column is created. */
+  public static List<Finding> beforeIndexing(ColumnNeeds column, Connection connection)
+      throws SQLException {
+    Examination table = Examination.of(List.of(column), connection);
+    table.ask("its collation", new CollationRules(table)::judge);
+    return table.findings().stream()
+        .filter(each -> each.isObstacle() && each.step() == Step.PREPARE)
+        .toList();
   }
 
   /** The indexes that a table can do without, once these columns refuse plaintext. */
@@ -90,6 +101,7 @@ public final class TableJudge {
             columns, table, new KeyRules(table, table.indexes(), names), names);
     return new Verdict(
         table.findings(),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

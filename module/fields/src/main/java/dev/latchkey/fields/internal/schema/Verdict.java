@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param newKeys the unique keys that the statements create
  * @param uniqueKeys all unique keys once the statements have run, without new twins
  * @param unique the columns whose blind index is in a unique key once the statements have run
+ * @param rules what the unique keys of the schema demand of the blind indexes
  * @param withoutIndex the columns whose index column is missing or cannot store indexes
  * @param largeObjects the columns that contain the numbers of large objects instead of values
  * @param unguarded for each column whose index has a next column, why a step of its rotation could
@@ -24,6 +25,7 @@ public record Verdict(
     List<TableIndex> newKeys,
     List<TableIndex> uniqueKeys,
     List<ColumnNeeds> unique,
+    List<UniqueRule> rules,
     List<ColumnNeeds> withoutIndex,
     List<ColumnNeeds> largeObjects,
     Map<ColumnNeeds, List<String>> unguarded,
@@ -32,7 +34,7 @@ public record Verdict(
   /** A verdict that has only findings. */
   public static Verdict of(List<Finding> findings, Ddl ddl) {
     return new Verdict(
-        findings, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), ddl);
+        findings, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), ddl);
   }
 
   /** The same verdict with only some of its findings. */
@@ -42,6 +44,7 @@ public record Verdict(
         newKeys,
         uniqueKeys,
         unique,
+        rules,
         withoutIndex,
         largeObjects,
         unguarded,

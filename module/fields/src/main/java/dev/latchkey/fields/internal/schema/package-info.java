@@ -19,7 +19,8 @@
  * </ul>
  *
  * <p>If a column has the mode {@code Plaintext.WRITE}, a length, a check constraint, a foreign key
- * or a trigger does not fail startup.
+ * or a trigger does not fail startup. A unique key that covers the value, and has no twin on the
+ * blind index, fails only the first deployment that encrypts the column.
  *
  * <p>In any mode, these findings cause only a warning:
  *
@@ -28,7 +29,6 @@
  *       another column.
  *   <li>A trigger assigns to the column in some other way, or a generated column is computed from
  *       the column.
- *   <li>A unique key covers the value instead of its blind index.
  *   <li>The column is too short for the length that a JPA mapping declares, or a check constraint
  *       rejects the ciphertexts of that length. A value that does not fit is refused when it is
  *       saved, even if the database would silently cut the value off.

@@ -61,6 +61,11 @@ public final class PlaintextSpellings {
     };
   }
 
+  /** Returns the spellings of the values that a cipher encrypts, or null. */
+  public static @Nullable PlaintextSpellings of(ValueCipher<?> cipher, StoredForm form) {
+    return of(cipher.codec().type().getRawClass(), form);
+  }
+
   /**
    * Returns the one text that a converter writes for each value.
    *

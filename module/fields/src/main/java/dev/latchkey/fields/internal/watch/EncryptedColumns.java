@@ -3,17 +3,23 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.fields.internal.rows.KeySample;
+import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.WriteChecks;
+import dev.latchkey.internal.Purpose;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -54,7 +60,7 @@ public final class EncryptedColumns {
         beans.getBeanProvider(TenantRoutes.class).getIfAvailable(() -> database -> List.of());
     databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
     databases.forEach(each -> each.heldBack.forEach(KeySample::createKeysets));
-    databases.forEach(InDatabase::checkDefinitions);
+    databases.forEach(InDatabase::checkDeployment);
     ConverterStartup.check(
         databases.stream().flatMap(each -> each.readable.stream()).toList(),
         beans.getBean(ConfigurableEnvironment.class));
@@ -84,12 +90,13 @@ public final class EncryptedColumns {
     private final List<AttributeColumn> readable = new CopyOnWriteArrayList<>();
     private final List<AttributeColumn> unregistered = new ArrayList<>();
     private final List<KeySample> heldBack = new CopyOnWriteArrayList<>();
+    private final Supplier<KnownRows> rows =
+        SingletonSupplier.of(() -> beans.getBean(KnownRows.class));
     private final UnindexedRows searches;
 
     private InDatabase(DataSource database) {
       this.database = database;
-      this.searches =
-          new UnindexedRows(database, SingletonSupplier.of(() -> beans.getBean(KnownRows.class)));
+      this.searches = new UnindexedRows(database, rows);
     }
 
     /** Adds the column of a table or view, and returns the guard of its writes. */
@@ -98,6 +105,14 @@ public final class EncryptedColumns {
       guards.add(guard);
       addQueried(column);
       return guard;
+    }
+
+    /** Returns what the writes to each added table with a blind index have to ask. */
+    public List<UnguardedKeys> uniqueKeys() {
+      return GuardedTable.of(guards).stream()
+          .map(each -> new UnguardedKeys(each, database, rows, searches::indexOf))
+          .filter(each -> !each.indexed().isEmpty())
+          .toList();
     }
 
     /** Adds the column of a mapped query, which is only read. */
@@ -120,9 +135,29 @@ public final class EncryptedColumns {
 
     /** Judges the tables, and fails once with the statements for all unwritable tables. */
     public void checkDefinitions() {
-      if (!guards.isEmpty()) {
-        StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class));
+      var unused = judge();
+    }
+
+    private Map<GuardedTable, Verdict> judge() {
+      return guards.isEmpty()
+          ? Map.of()
+          : StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class));
+    }
+
+    /** Also fails for a unique key that compares ciphertexts, unless its column is deployed. */
+    private void checkDeployment() {
+      Map<GuardedTable, Verdict> unguarded = judge();
+      if (!unguarded.isEmpty()
+          && ProcessPurpose.in(beans.getBean(ConfigurableEnvironment.class)) == Purpose.SERVICE) {
+        beans
+            .getBeanProvider(RotationService.class)
+            .ifAvailable(keysets -> new FirstDeployment(keysets, database).check(unguarded));
       }
+    }
+
+    /** Fails if a schema update would create an index that distinguishes case unasked. */
+    public void checkNewIndexes() {
+      StartupChecks.checkNewIndexes(guards, database);
     }
 
     /** Counts and re-encrypts the added columns from now on. */

@@ -11,6 +11,7 @@ import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,10 @@ final class IndexCoverage {
   private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
   private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
   private final Set<Optional<String>> withPlaintext = ConcurrentHashMap.newKeySet();
+
+  /** For each tenant that was examined since the last run, whether it may have such rows. */
+  private final Map<Optional<String>, Boolean> mayHavePlaintext = new ConcurrentHashMap<>();
+
   private final AtomicLong runs = new AtomicLong();
   private final AllTenants tenants;
 
@@ -115,6 +120,27 @@ final class IndexCoverage {
   /** Whether a probe or a count has found plaintext rows without an index since the last run. */
   boolean lacksPlaintextRows() {
     return !withPlaintext.isEmpty();
+  }
+
+  /**
+   * Returns whether plaintext rows without an index exist, or are not ruled out yet. Sends no
+   * query, but may wait briefly for the first probe.
+   */
+  boolean mayLackPlaintextRows(Optional<String> tenant) {
+    if (!answered.contains(tenant)) {
+      probeOf(tenant).await(false);
+    }
+    Collection<Boolean> known =
+        tenant.isEmpty()
+            ? mayHavePlaintext.values()
+            : Stream.ofNullable(mayHavePlaintext.get(tenant)).toList();
+    boolean mayLack =
+        !answered.contains(tenant)
+            || (known.isEmpty() ? index.failedRows.getAsLong() > 0 : known.contains(true));
+    if (mayLack) { // another process may have filled the indexes
+      CompletableFuture<?> unused = probeOf(tenant).start(false);
+    }
+    return mayLack;
   }
 
   List<Gap> gaps() {
@@ -345,6 +371,11 @@ final class IndexCoverage {
       } else if (seen.isWhole()) {
         withPlaintext.remove(tenant(place));
       }
+      if (seen.plaintexts() > 0 || seen.isWhole()) {
+        mayHavePlaintext.put(tenant(place), seen.plaintexts() > 0);
+      } else {
+        mayHavePlaintext.putIfAbsent(tenant(place), runs.get() == 0);
+      }
     }
   }
 
@@ -360,7 +391,10 @@ final class IndexCoverage {
   /** Notes that a run has computed the indexes that it could, in the declared tenants only. */
   synchronized void rewritten() {
     runs.incrementAndGet();
-    answered.removeIf(tenant -> tenant.isPresent() && gaps.containsKey(tenant));
+    answered.removeIf(
+        tenant ->
+            tenant.isPresent() && (gaps.containsKey(tenant) || withPlaintext.contains(tenant)));
+    mayHavePlaintext.clear();
     probes.clear();
     withPlaintext.clear();
     gaps.values().removeIf(gap -> gap.effect != Effect.REFUSED_FOR_PLAINTEXT);

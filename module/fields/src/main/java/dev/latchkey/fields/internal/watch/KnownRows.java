@@ -217,10 +217,39 @@ public final class KnownRows
     return coverageOf(index).refusal(Optional.ofNullable(tenant));
   }
 
+  /** Returns whether plaintext rows may lack an index. May wait briefly for the first probe. */
+  boolean mayLackPlaintextRows(IndexCoverage.Index index, @Nullable String tenant) {
+    return coverageOf(index).mayLackPlaintextRows(Optional.ofNullable(tenant));
+  }
+
+  /** Returns whether rows are known to have an index of another key, and no current next index. */
+  boolean hasOtherKeys(IndexCoverage.Index index) {
+    for (WatchedColumn each : columns) {
+      if (isSame(each.column().direct(), index.direct())) {
+        return pairs.keySet().stream()
+            .filter(pair -> pair.has(each.column()))
+            .findFirst()
+            .map(pair -> pair.unguarded().isPresent())
+            .orElseGet(
+                () ->
+                    each.hasOtherIndexes(
+                        () -> registry.snapshot(index.keyset()).metadata().active().id()));
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSame(Column<?> one, Column<?> other) {
+    return one.sql().column().equals(other.sql().column()) && haveSameSource(one, other);
+  }
+
+  TableProblems tables() {
+    return pairing.tables();
+  }
+
   private @Nullable IndexCoverage registered(Column<?> index) {
     for (IndexCoverage each : indexes) {
-      if (haveSameSource(each.index().direct(), index)
-          && each.index().direct().sql().column().equals(index.sql().column())) {
+      if (isSame(each.index().direct(), index)) {
         return each;
       }
     }
@@ -324,13 +353,17 @@ public final class KnownRows
         .toList();
   }
 
-  /** Whether a column in its first encryption is unique by an index that plaintext rows lack. */
+  /**
+   * Whether a column in its first encryption is unique by an index that plaintext rows lack, and
+   * its writes cannot search those rows.
+   */
   private boolean admitsDuplicates(WatchedColumn values) {
     ValueCipher<?> cipher = values.cipher();
     return cipher != null
         && cipher.acceptsPlaintext()
         && !cipher.writesPlaintext()
         && pairing.tables().isUnique(values.column())
+        && !pairing.tables().searchesPlaintext(values.column())
         && indexes.stream()
             .filter(each -> haveSameSource(each.index().direct(), values.column().direct()))
             .anyMatch(IndexCoverage::lacksPlaintextRows);

@@ -1,18 +1,25 @@
 package dev.latchkey.fields.internal.watch;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.rows.RowSample;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.TableJudge;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.sql.internal.ddl.Script;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,10 +38,12 @@ public final class StartupChecks {
    * Lets each table be judged. The columns also keep what they learn for their writes.
    *
    * @param problems receives the findings that do not fail startup
+   * @return the tables with a unique key that compares ciphertexts, for {@link FirstDeployment}
    * @throws LatchkeyException with the statements for all tables that cannot be written
    */
-  static void checkDefinitions(
+  static Map<GuardedTable, Verdict> checkDefinitions(
       List<ColumnGuard> columns, DataSource database, TableProblems problems) {
+    Map<GuardedTable, Verdict> unguarded = new LinkedHashMap<>();
     List<Verdict> refused = new ArrayList<>();
     List<GuardedTable> tables = GuardedTable.of(columns);
     tables.forEach(table -> problems.add(table, database));
@@ -52,11 +61,42 @@ public final class StartupChecks {
                 verdict.only(it -> it.weight() == Weight.FATAL || it.step() == Step.PREPARE));
             verdict = verdict.only(it -> !it.belongsToScript());
           }
+          if (verdict.findings().stream().anyMatch(it -> it.stranded() != null)) {
+            unguarded.put(table, verdict);
+          }
           problems.present(table, verdict, database);
           TableAdvice.logPause(table, connection);
         });
     if (!refused.isEmpty()) {
       throw refusal(refused);
+    }
+    return unguarded;
+  }
+
+  /**
+   * Fails if the index of a column needs a decision before a schema update creates it.
+   *
+   * @throws LatchkeyException with that decision
+   */
+  static void checkNewIndexes(List<ColumnGuard> columns, DataSource database) {
+    List<Finding> obstacles = new ArrayList<>();
+    CheckLoop.run(
+        columns.stream()
+            .map(each -> ColumnNeeds.of(each.column()))
+            .filter(each -> each.index() != null && !each.index().statesNormalization())
+            .toList(),
+        database,
+        (column, connection) -> {
+          String index = requireNonNull(column.index()).name();
+          if (ColumnDefinition.find(connection, column.table(), index).isEmpty()) {
+            obstacles.addAll(TableJudge.beforeIndexing(column, connection));
+          }
+        },
+        (text, ex) -> logger.debug(text)); // the check of the definitions warns
+    if (!obstacles.isEmpty()) {
+      throw new LatchkeyException(
+          obstacles.stream().map(Finding::summary).collect(joining(System.lineSeparator())),
+          obstacles.stream().map(Finding::details).distinct().collect(joining(" ")));
     }
   }
 

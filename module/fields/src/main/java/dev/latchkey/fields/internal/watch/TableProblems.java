@@ -9,6 +9,7 @@ import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +53,8 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   private final Map<RegisteredColumn, UnmappedTable> unmapped = new ConcurrentHashMap<>();
   private final Set<Place> queued = ConcurrentHashMap.newKeySet();
   private final Map<Place, List<ColumnNeeds>> unique = new ConcurrentHashMap<>();
+  private final Map<Place, UniqueKeys> keys = new ConcurrentHashMap<>();
+  private final Map<Place, ProbeAttempts> awaited = new ConcurrentHashMap<>();
   private final Consumer<List<Problem>> atStartup;
   private final Object judging = new Object();
   private final TableAdvice advice;
@@ -194,6 +197,14 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
             urgent, tenantOf(route), route.tenant() == null && table.isKnownToCommand());
     Place place = new Place(table, route.tenant());
     unique.put(place, verdict.unique());
+    if (table instanceof GuardedTable guarded) {
+      keys.compute(
+          place,
+          (it, last) ->
+              last != null && last.has(verdict.rules())
+                  ? last
+                  : UniqueKeys.of(guarded, verdict.rules()));
+    }
     if (problems.isEmpty()) {
       tables.remove(place);
     } else {
@@ -210,6 +221,37 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
             each ->
                 each.table().equals(values.direct().sql().table())
                     && each.name().equals(values.direct().sql().column()));
+  }
+
+  /** Returns whether every write of these values finds its duplicates among plaintext rows. */
+  boolean searchesPlaintext(RegisteredColumn values) {
+    return keys.values().stream()
+        .filter(each -> each.table().equals(values.direct().sql().table()))
+        .allMatch(each -> each.searchPlaintextOf(values.direct().sql().column()));
+  }
+
+  /** Returns the unique keys of a table; null if it has not been judged for this tenant. */
+  @Nullable UniqueKeys keysOf(GuardedTable table, @Nullable String tenant) {
+    return keys.get(new Place(table, tenant));
+  }
+
+  /** Judges a table in the background, waits briefly for that, and returns its unique keys. */
+  @Nullable UniqueKeys awaitKeysOf(GuardedTable table, Route route) {
+    awaited
+        .computeIfAbsent(
+            new Place(table, route.tenant()),
+            it ->
+                new ProbeAttempts(
+                    () -> judgeIfReachable(table, route), this::execute, Clock.systemUTC()))
+        .await(false);
+    return keysOf(table, route.tenant());
+  }
+
+  private synchronized void execute(Runnable task) {
+    startTimer();
+    if (timer != null && !isClosed) {
+      timer.execute(task);
+    }
   }
 
   /** Checks a next column in the background from now on. The tenants must be available. */

@@ -40,6 +40,18 @@ final class UnindexedRows {
     }
   }
 
+  /** Returns the index of an added column that has one. */
+  IndexCoverage.Index indexOf(AttributeColumn column) {
+    return indexed.stream()
+        .filter(
+            each ->
+                each.column.table().equals(column.table())
+                    && each.column.name().equals(column.name()))
+        .findFirst()
+        .orElseGet(() -> indexed(column))
+        .index;
+  }
+
   private Indexed indexed(AttributeColumn column) {
     AttributeColumn.Index index = requireNonNull(column.index());
     JdbcColumnSql<Object> sql =

@@ -56,7 +56,13 @@ record UnmappedTable(RegisteredColumn next, Supplier<List<RegisteredColumn>> kno
         List.of(),
         List.of(),
         new ColumnNeeds.Index(
-            first, sql.column(), next.keyset(), Normalization.UNICODE, false, List.of()),
+            first,
+            sql.column(),
+            next.keyset(),
+            Normalization.UNICODE,
+            /* statesNormalization= */ false,
+            /* isOfText= */ false,
+            List.of()),
         /* decimal= */ null);
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.rows.TableGroups;
 import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.reencryption.internal.jdbc.Column;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +135,18 @@ final class WatchedColumn implements OnePassCount {
         || (coverage != null
             && !coverage.tenantsWith(SearchRule.Effect.REFUSED_FOR_PLAINTEXT).isEmpty())
         || (cipher != null && !cipher.acceptsPlaintext() && tally.plaintext().exist());
+  }
+
+  /** Returns whether the last count suggests that rows have another index than a write stores. */
+  boolean hasOtherIndexes(LongSupplier activeKey) {
+    Pass.Result last = known;
+    if (last == null || last.keys().active() == KeyIds.NONE) {
+      return false;
+    }
+    long active = activeKey.getAsLong();
+    return last.keys().active() != active
+        || last.tally().byKey().entrySet().stream()
+            .anyMatch(each -> each.getKey() != active && each.getValue() > 0);
   }
 
   /** Forgets all counts, since a run has changed the rows. */

@@ -64,6 +64,12 @@
  * tenants together. The searches of all tenants can also be refused while a run fills the index of
  * a tenant that has more than ten ciphertexts, and whose searches would miss most rows.
  *
+ * <h2>Unique keys</h2>
+ *
+ * <p>{@link FirstDeployment} refuses a unique key that would compare ciphertexts. {@link
+ * UnguardedKeys} tells a write whether it has to look for a duplicate itself, from the same probes
+ * and counts that searches use.
+ *
  * <h2>Next columns</h2>
  *
  * <p>{@link IndexPair} probes for rows with older keys in both columns of an index ({@code

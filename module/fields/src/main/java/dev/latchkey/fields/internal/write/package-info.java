@@ -15,6 +15,10 @@
  * read, or if the triggers cannot be seen. The first writes after a minute without writes are read
  * back too. No write waits for the regular read of the facts.
  *
+ * <p>While some rows lack their current blind index, a unique key on that index is an {@link
+ * UnguardedKey}. A write that sets or changes one of its columns first looks for the row that the
+ * key would have found ({@link DuplicateSearch}). A bulk statement is checked before the commit.
+ *
  * <p>If an attribute is bound to an ID of type {@code String}, each update first reads the ID from
  * the row, because the stored ID may differ from the entity's ID in case or padding.
  */

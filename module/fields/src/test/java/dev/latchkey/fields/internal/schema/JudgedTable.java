@@ -38,7 +38,8 @@ abstract class JudgedTable {
   static ColumnNeeds indexed(String name, Normalization normalization) {
     return needs(
         name,
-        new ColumnNeeds.Index(name + "_index", null, "index", normalization, true, List.of()));
+        new ColumnNeeds.Index(
+            name + "_index", null, "index", normalization, true, true, List.of()));
   }
 
   static ColumnNeeds needs(String name, ColumnNeeds.Index index) {

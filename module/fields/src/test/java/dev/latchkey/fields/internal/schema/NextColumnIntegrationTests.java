@@ -404,6 +404,12 @@ class NextColumnIntegrationTests extends JudgedTable {
     return needs(
         name,
         new ColumnNeeds.Index(
-            name + "_index", name + "_next", keyset, Normalization.CASE_FOLD, true, List.of()));
+            name + "_index",
+            name + "_next",
+            keyset,
+            Normalization.CASE_FOLD,
+            true,
+            true,
+            List.of()));
   }
 }

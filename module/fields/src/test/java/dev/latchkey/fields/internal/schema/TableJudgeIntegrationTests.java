@@ -149,6 +149,7 @@ class TableJudgeIntegrationTests extends JudgedTable {
                     "index",
                     Normalization.UNICODE,
                     true,
+                    true,
                     List.of(List.of("email_index")))));
     postgres(
         TABLE,

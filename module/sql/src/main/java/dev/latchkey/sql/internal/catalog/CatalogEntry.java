@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -223,6 +224,11 @@ public final class CatalogEntry {
   /** All columns that the database computes in the table that stores the column. */
   public List<Generated> generatedColumns() throws SQLException {
     return stored == null ? List.of() : dialect.generatedColumns(stored.table());
+  }
+
+  /** Returns all columns of its table, each with the text of its default unless that is null. */
+  public Map<String, Optional<String>> defaults() throws SQLException {
+    return stored == null ? Map.of() : dialect.queries.defaults(stored.table());
   }
 
   /** The columns that the database computes from this column. */

@@ -203,6 +203,11 @@ public class Dialect implements Syntax {
                 SqlText.quoted(other, '\'')));
   }
 
+  /** Returns the query for one row with these values, which reads no table. */
+  public String selectRow(String values) {
+    return "select " + values + fromNoTable();
+  }
+
   /** The clause that follows the columns of a query that reads no table. */
   protected String fromNoTable() {
     return "";

@@ -7,8 +7,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -110,18 +112,27 @@ public record Queries(Connection connection) {
   }
 
   boolean hasDefault(Location column) throws SQLException {
-    Relation table = column.table();
-    return read(
+    return defaults(column.table()).entrySet().stream()
+        .anyMatch(
+            each -> each.getKey().equalsIgnoreCase(column.name()) && each.getValue().isPresent());
+  }
+
+  /** Returns the columns of a table, each with the text of its default unless that is null. */
+  Map<String, Optional<String>> defaults(Relation table) throws SQLException {
+    Map<String, Optional<String>> columns = new LinkedHashMap<>();
+    read(
             connection.getMetaData().getColumns(table.catalog(), table.schema(), table.name(), "%"),
             row -> {
               // in the order of the result, since a driver may stream the default
-              boolean isMeant =
-                  table.name().equals(row.getString("TABLE_NAME"))
-                      && column.name().equalsIgnoreCase(row.getString("COLUMN_NAME"));
-              String value = row.getString("COLUMN_DEF");
-              return isMeant && value != null && !value.matches("(?i)[\\s(]*null[\\s)]*");
+              boolean isMeant = table.name().equals(row.getString("TABLE_NAME"));
+              String name = row.getString("COLUMN_NAME");
+              Optional<String> value =
+                  Optional.ofNullable(row.getString("COLUMN_DEF"))
+                      .filter(it -> !it.matches("(?i)[\\s(]*null[\\s)]*"));
+              return isMeant ? Map.entry(name, value) : null;
             })
-        .contains(true);
+        .forEach(each -> columns.put(each.getKey(), each.getValue()));
+    return columns;
   }
 
   /** A driver does not show whether an index belongs to a constraint, so none is replaceable. */

@@ -149,6 +149,10 @@ public record TableIndex(
     return new TableIndex(name, table, other, parts, filter, options, state);
   }
 
+  public TableIndex in(State other) {
+    return new TableIndex(name, table, kind, parts, filter, options, other);
+  }
+
   public TableIndex withParts(List<Part> others) {
     return new TableIndex(name, table, kind, others, filter, options, state);
   }

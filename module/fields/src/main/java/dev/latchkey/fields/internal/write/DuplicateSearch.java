@@ -1,0 +1,206 @@
+package dev.latchkey.fields.internal.write;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.UniqueRule;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.Questions;
+import dev.latchkey.sql.internal.dialect.RowErrors;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks for the row that one unique key would take for a duplicate of a pending row, if every row
+ * had its current blind index. It sends one query in the writer's transaction, and locks nothing.
+ * Two pending rows need no search, since both get the current index, which the key compares.
+ */
+public final class DuplicateSearch {
+
+  private static final Logger logger = LoggerFactory.getLogger(DuplicateSearch.class);
+
+  private final UniqueRule rule;
+  private final List<AttributeColumn> columns;
+  private final OtherParts others;
+  private final Map<String, Boolean> ignoresCase = new ConcurrentHashMap<>();
+  private volatile boolean fails;
+
+  /** Takes the columns of {@link UniqueRule#values}. */
+  public DuplicateSearch(UniqueRule rule, List<AttributeColumn> columns) {
+    this.rule = rule;
+    this.columns = columns;
+    this.others = new OtherParts(rule, columns.get(0));
+  }
+
+  public UniqueRule rule() {
+    return rule;
+  }
+
+  public List<AttributeColumn> columns() {
+    return columns;
+  }
+
+  /**
+   * Returns whether the database has refused the last search, so that its write was not checked.
+   */
+  public boolean fails() {
+    return fails;
+  }
+
+  /**
+   * Returns whether another row has the values of a pending row. A search that cannot be expressed,
+   * or that the database refuses, finds nothing.
+   *
+   * @param hasPlaintext whether a column has plaintext rows without an index
+   * @throws SQLException if the connection or the transaction has failed
+   */
+  boolean finds(PendingRow row, Predicate<AttributeColumn> hasPlaintext, Connection connection)
+      throws SQLException {
+    if (!row.changes(this::dependsOn)) {
+      return false;
+    }
+    List<SoughtValue> values = new ArrayList<>();
+    for (AttributeColumn each : columns) {
+      Optional<Object> value = row.plaintext(SqlName.of(each.name()).name());
+      if (value.isEmpty()) {
+        return false;
+      }
+      values.add(SoughtValue.of(each, value.get(), hasPlaintext.test(each)));
+    }
+    return ask(() -> search(values, row, connection), connection).orElse(false);
+  }
+
+  /**
+   * Returns whether a value that a bulk statement has written to a column is a duplicate. Only the
+   * written rows show to which rows the statement applied.
+   */
+  boolean findsWritten(
+      Object value,
+      AttributeColumn column,
+      Predicate<AttributeColumn> hasPlaintext,
+      Connection connection)
+      throws SQLException {
+    for (PendingRow each :
+        ask(() -> StoredRow.with(value, column, connection), connection).orElse(List.of())) {
+      if (finds(each, hasPlaintext, connection)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean dependsOn(String column) {
+    return rule.dependsOn(column)
+        || columns.stream()
+            .anyMatch(each -> SqlName.of(each.name()).name().equalsIgnoreCase(column));
+  }
+
+  private <T> Optional<T> ask(Questions.Question<T> search, Connection connection)
+      throws SQLException {
+    List<SQLException> failures = new ArrayList<>();
+    Questions questions = new Questions(connection);
+    Optional<T> found =
+        questions.ask(
+            "the other rows",
+            () -> {
+              try {
+                return search.ask();
+              } catch (SQLException ex) {
+                failures.add(ex);
+                throw ex;
+              }
+            });
+    for (SQLException failure : failures) {
+      if (questions.hasFailedWith("40")
+          || questions.hasFailedWith("08")
+          || RowErrors.isTimeout(failure)) {
+        throw failure;
+      }
+      if (!fails) {
+        logger.warn(
+            "Writes to {} are not checked for duplicates: Latchkey cannot compare them with {}",
+            columns,
+            questions.failures());
+      }
+    }
+    fails = found.isEmpty();
+    return found;
+  }
+
+  private boolean search(List<SoughtValue> values, PendingRow row, Connection connection)
+      throws SQLException {
+    List<Term> conditions = new ArrayList<>();
+    for (SoughtValue each : values) {
+      conditions.add(
+          each.condition(!each.spellings().isEmpty() && lowers(each.column(), connection)));
+    }
+    conditions.addAll(others.conditions(row, connection));
+    Term select =
+        Term.format(
+            "select %s from %s where %s",
+            Term.of(
+                values.stream().flatMap(SoughtValue::columns).distinct().collect(joining(", "))),
+            Term.of(columns.get(0).table()),
+            Term.join(" and ", conditions));
+    try (PreparedStatement query = connection.prepareStatement(select.sql())) {
+      select.bind(query);
+      try (ResultSet other = query.executeQuery()) {
+        while (other.next()) {
+          if (hasAll(values, other)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasAll(List<SoughtValue> values, ResultSet row) throws SQLException {
+    for (SoughtValue each : values) {
+      if (!each.isIn(row)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A collation that ignores case needs no function, and then its database index serves. */
+  private boolean lowers(AttributeColumn column, Connection connection) throws SQLException {
+    ColumnNeeds.Index index = requireNonNull(ColumnNeeds.of(column).index());
+    if (!index.isOfText() || !index.foldsCase()) {
+      return false;
+    }
+    Boolean known = ignoresCase.get(column.name());
+    if (known == null) {
+      known =
+          Dialects.of(connection)
+              .comparesAsEqual(SqlName.of(column.table()), SqlName.of(column.name()), "a", "A");
+      ignoresCase.put(column.name(), known);
+    }
+    return !known;
+  }
+
+  /** Returns the error for a duplicate, with the SQL state of a unique key. It has no value. */
+  SQLException violation() {
+    return new SQLIntegrityConstraintViolationException(
+        "Another row has the same %s: duplicate key for the unique constraint \"%s\""
+            .formatted(
+                columns.stream().map(each -> each.declared().attribute()).collect(joining(" and ")),
+                rule.name()),
+        "23505");
+  }
+}
