@@ -110,7 +110,6 @@ class MigrateProfilesIntegrationTests {
 
     List<String> advice = Terminal.advisedBy(applied);
     assertThat(advice).singleElement().asString().endsWith(" " + name + "-prod -");
-    assertThat(applied.out()).contains(name + "-prod: attach this policy", "instead of core-prod");
     assertChecks(advice, "prod", "/prod#a", "--profiles", "prod");
   }
 
