@@ -19,7 +19,7 @@ import org.springframework.util.PropertyPlaceholderHelper;
  * field in such a path can outrank the value that a server reads today.
  *
  * <p>Only a server knows the value of a variable. A placeholder that nothing defines therefore
- * stands for any text. If it has a default, it stands for that default, or for any one name.
+ * matches any text. If it has a default, it matches that default, or any one name.
  */
 public final class ImportedPaths {
 

@@ -455,9 +455,9 @@ public final class Project {
         .orElseThrow(
             () ->
                 new LatchkeyException(
-                    "The configuration names no store for secrets with "
+                    "There is no store for secrets with "
                         + new Selection(List.of(environment.getActiveProfiles()), platform),
-                    "Nothing was written. Set latchkey.vault.uri or latchkey.sealed-file there, or"
+                    "Nothing was written. Set latchkey.vault.uri or latchkey.sealed-file, or"
                         + " name another profile with --profiles. To use the embedded store of this"
                         + " machine, which no server reads, add --store file."));
   }
