@@ -79,10 +79,6 @@ final class MissingKeys {
     return missing.keySet();
   }
 
-  void write() throws IOException {
-    Changes.allOrNone(this::write);
-  }
-
   void write(Changes changes) throws IOException {
     for (Map.Entry<Path, Writing> each : missing.entrySet()) {
       Path file = each.getKey();

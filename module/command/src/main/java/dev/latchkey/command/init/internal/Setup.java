@@ -14,6 +14,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -383,16 +384,14 @@ final class Setup {
   void apply() throws IOException {
     Map<String, String> owners = otherOwners();
     properties.check();
-    keys.write();
-    properties.write();
-    try {
-      Profile after = Profile.of(project, profile.name());
-      added.forEach((property, value) -> confirm(after, property, value));
-      owners.forEach((other, owner) -> confirm(Profile.of(project, other), OWNER, owner));
-    } catch (LatchkeyException ex) {
-      properties.restore();
-      throw ex;
-    }
+    Changes.allOrNone(
+        changes -> {
+          keys.write(changes);
+          changes.write(properties.files());
+          Profile after = Profile.of(project, profile.name());
+          added.forEach((property, value) -> confirm(after, property, value));
+          owners.forEach((other, owner) -> confirm(Profile.of(project, other), OWNER, owner));
+        });
   }
 
   private static void confirm(Profile after, String property, String value) {

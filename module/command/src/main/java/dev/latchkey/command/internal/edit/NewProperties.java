@@ -150,22 +150,6 @@ public final class NewProperties {
     }
   }
 
-  private final Changes written = new Changes();
-
-  public void write() throws IOException {
-    written.write(files());
-  }
-
-  /** Takes back a complete {@link #write()}. */
-  public void restore() {
-    written
-        .undo()
-        .ifPresent(
-            left -> {
-              throw new LatchkeyException(left, "Restore the files from Git.");
-            });
-  }
-
   /**
    * @param condition the profile of the document; null for a document that is always active
    */
