@@ -90,6 +90,14 @@ final class MissingFieldsIntegrationTests {
   }
 
   @Test
+  void startupAdvisesTheEmbeddedStoreOfItsProfile(CapturedOutput output) throws Exception {
+    project.resource("application-default.properties", vault);
+    project.resource("application-local.properties", "latchkey.store.type=file");
+
+    startAfterFollowingTheAdvice(output, "--spring.profiles.active=local");
+  }
+
+  @Test
   void startupAdvisesTheSealedFileOfItsProfile(CapturedOutput output) throws Exception {
     Path key = home.resolve("master.key");
     project.resource(

@@ -12,6 +12,7 @@ import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StoreProvider;
 import dev.latchkey.store.internal.InheritedStore;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.store.internal.disk.BuildDirectory;
 import dev.latchkey.store.internal.disk.Containers;
 import dev.latchkey.store.internal.disk.Development;
@@ -101,7 +102,7 @@ final class FileStoreProvider implements StoreProvider {
 
   @Override
   public @Nullable SecretSource secrets(StoreContext context, boolean storesKeysets) {
-    return storesKeysets ? store(context).secrets() : null;
+    return storesKeysets ? store(context).secrets(PutCommand.of(context.environment())) : null;
   }
 
   private FileStore store(StoreContext context) {

@@ -4,10 +4,10 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.file.internal.PendingChanges.Change;
 import dev.latchkey.file.internal.StoreContents.Secret;
-import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.IssuedCredentials;
+import dev.latchkey.store.internal.PutCommand;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +24,23 @@ final class FileSecretSource implements SecretSource {
 
   private final StoreFile file;
   private final Clock clock;
-  private final AtomicBoolean warned = new AtomicBoolean();
+  private final AtomicBoolean warned;
+  private final PutCommand put;
 
   FileSecretSource(StoreFile file, Clock clock) {
+    this(file, clock, new AtomicBoolean(), PutCommand.PLAIN);
+  }
+
+  private FileSecretSource(StoreFile file, Clock clock, AtomicBoolean warned, PutCommand put) {
     this.file = file;
     this.clock = clock;
+    this.warned = warned;
+    this.put = put;
+  }
+
+  /** Returns the same secrets, with another command as the advice for a missing field. */
+  FileSecretSource advising(PutCommand put) {
+    return new FileSecretSource(file, clock, warned, put);
   }
 
   @Override
@@ -73,7 +85,7 @@ final class FileSecretSource implements SecretSource {
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
     return IssuedCredentials.howToGet(path).isPresent()
         ? Optional.empty()
-        : Optional.of(Shell.command("Write it: `latchkey secret put %s %s`.", path, field));
+        : Optional.of(put.advice(path, field));
   }
 
   /** Whether a restart would find the secrets. If the store has keysets, they report that. */

@@ -5,6 +5,7 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Connection;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.store.internal.disk.StoreOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,6 +148,11 @@ public final class FileStore implements Connection, StoreOnDisk {
 
   public SecretSource secrets() {
     return secrets;
+  }
+
+  /** Returns the secrets for an application, whose messages advise a command with its profiles. */
+  public SecretSource secrets(PutCommand put) {
+    return secrets.advising(put);
   }
 
   /** Logs that the store is used for development, where its secrets need no warning. */
