@@ -211,10 +211,10 @@ class SealedApplicationTests {
 
   @ParameterizedTest
   @CsvSource({
-    "secret/db#token,`latchkey secret put secret/db token`",
-    "secret/api#token,`latchkey secret put secret/api token`",
-    "secret/db?generate=32#token,`openssl rand -hex 32 | latchkey secret put secret/db token`",
-    "secret/api?generate=32#token,`openssl rand -hex 32 | latchkey secret put secret/api token`",
+    "secret/db#token,`latchkey secret put secret/db token --profiles prod`",
+    "secret/api#token,`latchkey secret put secret/api token --profiles prod`",
+    "secret/db?generate=32#token,`openssl rand -hex 32 | latchkey secret put secret/db token --profiles prod`",
+    "secret/api?generate=32#token,`openssl rand -hex 32 | latchkey secret put secret/api token --profiles prod`",
     "secret/db?version=1#password,Remove ?version"
   })
   void namesTheFileAndTheFixOfAReference(String reference, String fix, CapturedOutput output) {
