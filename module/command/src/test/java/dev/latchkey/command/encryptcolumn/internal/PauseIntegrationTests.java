@@ -203,7 +203,7 @@ class PauseIntegrationTests extends ClubProject {
     migrate();
 
     assertThat(save("V2__more.sql").out())
-        .contains("-- 4.", "--latchkey.keyset=customers", "Keep writes", "No statement can run now")
+        .contains("-- 4.", "--latchkey.keyset=customers", "No statement can run now")
         .contains("Scale to zero")
         .doesNotContain("=write", "Plaintext.WRITE", "cannot pause");
     assertThat(Run.in(project, "encrypt-column", "--apply").code()).isOne();
@@ -266,7 +266,7 @@ class PauseIntegrationTests extends ClubProject {
     assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("set data type");
     migrate();
 
-    assertThat(saveWithPause().out()).contains("No statement can run now", "Keep writes");
+    assertThat(saveWithPause().out()).contains("No statement can run now").doesNotContain("Keep writes");
   }
 
   @Test
@@ -288,7 +288,6 @@ class PauseIntegrationTests extends ClubProject {
             "Scale to zero",
             "run the migration",
             "action=backup",
-            "Keep writes",
             "action=reencrypt",
             "vacuum (full, analyze) club_member;")
         .doesNotContain("alter table", "is missing", "admits duplicates");
