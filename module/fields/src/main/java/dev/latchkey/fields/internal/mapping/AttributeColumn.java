@@ -15,6 +15,7 @@ import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.Gated;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns.AnyType;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.RunGate;
 import dev.latchkey.sql.internal.catalog.SqlName;
@@ -292,9 +293,9 @@ public record AttributeColumn(
   }
 
   private JdbcColumn<?> stored(String column, DataSource database) {
-    JdbcColumn<?> stored = JdbcColumn.of(database, table, id.get(0), Object.class, column);
+    JdbcColumn<?> stored = JdbcColumn.of(database, table, id.get(0), AnyType.class, column);
     for (String more : id.subList(1, id.size())) {
-      stored = stored.withIdColumn(more, Object.class);
+      stored = stored.withIdColumn(more, AnyType.class);
     }
     return stored;
   }

@@ -11,6 +11,7 @@ import dev.latchkey.reencryption.internal.RowIdText;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.IdColumns;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns.AnyType;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.NullRows;
 import dev.latchkey.reencryption.internal.jdbc.Pages;
@@ -58,9 +59,9 @@ record ConverterGate(
   }
 
   private Column<?> rows(Route route) {
-    IdColumns<?> key = IdColumns.of(id.get(0), Object.class);
+    IdColumns<?> key = IdColumns.of(id.get(0), AnyType.class);
     for (String more : id.subList(1, id.size())) {
-      key = key.and(more, Object.class);
+      key = key.and(more, AnyType.class);
     }
     CiphertextEncoding text = CiphertextEncoding.marked(StoredForm.MARKER);
     return new Column<>(JdbcColumnSql.of(table, key, column), text, route).alongIndex();
