@@ -83,7 +83,7 @@ public record DerivedOwner(String name, ConfigurableEnvironment environment) {
   }
 
   /**
-   * Refuses the first keyset of this owner, unless the store shows that it is no renamed one.
+   * Refuses the first keyset of this owner, unless the store shows that no other owner has it.
    *
    * @param owners those that have a keyset of this name; empty if the store cannot be listed
    */

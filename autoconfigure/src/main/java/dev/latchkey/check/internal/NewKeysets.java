@@ -18,8 +18,8 @@ import java.util.Set;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Refuses to create a keyset beside keys that the application probably meant, or one that cannot be
- * opened again. It is asked only about an absent keyset, so other startups pay nothing.
+ * Refuses to create a keyset next to keys that the application probably meant, or one that cannot
+ * be opened again. It is asked only about an absent keyset, so other startups pay nothing.
  *
  * @param owned the configured keysets that the application owns
  * @see DerivedOwner

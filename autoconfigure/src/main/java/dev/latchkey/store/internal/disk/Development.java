@@ -63,7 +63,7 @@ public final class Development {
   }
 
   /**
-   * Returns whether neither a profile nor a platform indicates a deployment. This is all that the
+   * Returns whether neither a profile nor a platform indicates a deployment. This is what the
    * command can know about an application that runs in another process.
    */
   public static boolean isPossible(Environment environment) {
