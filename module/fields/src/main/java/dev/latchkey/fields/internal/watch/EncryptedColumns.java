@@ -9,6 +9,7 @@ import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.ProcessPurpose.Trait;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.Tenants;
@@ -56,6 +57,9 @@ public final class EncryptedColumns {
    * create a keyset, so all databases are first searched for rows of other keys.
    */
   public void check() {
+    if (ProcessPurpose.has(Trait.IGNORES_TABLES, beans.getBean(ConfigurableEnvironment.class))) {
+      return;
+    }
     TenantRoutes tenants =
         beans.getBeanProvider(TenantRoutes.class).getIfAvailable(() -> database -> List.of());
     databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
