@@ -13,6 +13,8 @@ import jakarta.persistence.Table;
 import jakarta.persistence.UniqueConstraint;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.Date;
 import java.util.List;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.NativeQuery;
@@ -135,6 +137,49 @@ public final class Club {
 
     @Encrypted(value = "customers", plaintext = Plaintext.ACCEPT)
     Instant began;
+  }
+
+  @Entity(name = "ClubVisit")
+  public static class TimedVisit {
+    @Id Long id;
+
+    @Column(secondPrecision = 3)
+    @Encrypted(value = "customers", plaintext = Plaintext.ACCEPT)
+    Instant began;
+  }
+
+  /** The mappings of numbers and times that a column may have to round. */
+  @Entity(name = "ClubRate")
+  public static class Rate {
+    @Id Long id;
+
+    @Encrypted("customers")
+    BigDecimal unstated;
+
+    @Column(precision = 12, scale = 4)
+    @Encrypted("customers")
+    BigDecimal four;
+
+    @Column(scale = 0)
+    @Encrypted("customers")
+    BigDecimal zero;
+
+    @Column(scale = 2, columnDefinition = "numeric(12,4)")
+    @Encrypted("customers")
+    BigDecimal defined;
+
+    @Encrypted("customers")
+    Double floating;
+
+    @Encrypted("customers")
+    LocalDateTime seen;
+
+    @Column(secondPrecision = 0)
+    @Encrypted("customers")
+    LocalDateTime paid;
+
+    @Encrypted("customers")
+    Date sent;
   }
 
   public interface Members extends JpaRepository<Member, Long> {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
-import dev.latchkey.fields.internal.mapping.AttributeDescription.Decimal;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.History;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.Storage;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
@@ -38,13 +37,6 @@ final class TableDeclaration {
                 annotations.value("Length", "max"),
                 annotations.value("Column", "length"))
             .orElse(PlaintextSize.DEFAULT_LENGTH);
-    Integer scale =
-        first(
-                annotations.value("Digits", "fraction"),
-                annotations.value("Column", "scale"),
-                annotations.value("Column", "secondPrecision"),
-                annotations.value("FractionalSeconds", "value"))
-            .orElse(null);
     long bytes = PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort);
     boolean isDeclared =
         length != PlaintextSize.DEFAULT_LENGTH
@@ -54,9 +46,7 @@ final class TableDeclaration {
         form,
         new AttributeColumn.Mapping(
             /* isWritten= */ true, bytes, isDeclared ? bytes : 0, annotations.has("Lob")),
-        field.type().matches("java\\..*(BigDecimal|Time|Timestamp|Instant)")
-            ? new Decimal(scale)
-            : null);
+        DeclaredDigits.of(field));
   }
 
   /** A history table has the blind index only if an audited attribute maps it. */

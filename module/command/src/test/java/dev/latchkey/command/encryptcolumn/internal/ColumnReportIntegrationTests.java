@@ -247,13 +247,12 @@ class ColumnReportIntegrationTests extends ClubProject {
   @Test
   void keepsATimestampWhateverTheZoneOfTheSessionThatAltersIt() throws IOException {
     use(MariaDbServer.shared().url(), "?sessionVariables=time_zone='+03:00'");
-    compile(Club.Visit.class);
+    compile(Club.TimedVisit.class);
     jdbc.execute("create table club_visit (id bigint primary key, began timestamp(3) null)");
     jdbc.execute("insert into club_visit values (1, '2026-05-04 10:00:00.123')");
 
     assertThat(save("V1__prepare.sql").out())
-        .contains(
-            "Pause it, or use a second column", "secondPrecision = 3", "time_zone = '+03:00'");
+        .contains("Pause it, or use a second column", "time_zone = '+03:00'");
     migrate();
 
     assertThat(jdbc.queryForObject("select began from club_visit", String.class))

@@ -87,8 +87,24 @@ public record AttributeDescription(
    * How a mapping rounds a number, or the seconds of a time.
    *
    * @param scale null if it does not
+   * @param annotation the simple name of the annotation that declares the scale, or would
    */
-  public record Decimal(@Nullable Integer scale) {}
+  public record Decimal(Kind kind, @Nullable Integer scale, String annotation) {
+
+    /** The kinds of values that a mapping can round. */
+    public enum Kind {
+      DECIMAL,
+      /** Is rounded only once it is mapped to a decimal type. */
+      FLOATING_POINT,
+      TIME,
+      /** A {@code java.util.Date}, which has milliseconds. */
+      DATE;
+
+      public boolean isTime() {
+        return this == TIME || this == DATE;
+      }
+    }
+  }
 
   /**
    * A blind index.

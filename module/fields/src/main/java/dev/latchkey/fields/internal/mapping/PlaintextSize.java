@@ -1,5 +1,8 @@
 package dev.latchkey.fields.internal.mapping;
 
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 
 /** Decides from its type and its declared length how much room an attribute's plaintext needs. */
@@ -26,5 +29,18 @@ public final class PlaintextSize {
       return length;
     }
     return isShort && length == DEFAULT_LENGTH ? 0 : length * BYTES_PER_CHARACTER;
+  }
+
+  /**
+   * Returns the scale of a {@code @Column}, whose {@code columnDefinition} replaces the declared
+   * scale. A type for text or bytes describes the ciphertext, and says nothing about digits.
+   */
+  public static @Nullable Integer scaleIn(String definition, int declared) {
+    Sql type = Sql.read(definition).orElse(null);
+    if (type == null || !type.at(0).is("numeric", "decimal", "dec", "number")) {
+      return declared;
+    }
+    Token scale = type.inside(1).at(2);
+    return scale.kind() == Token.Kind.NUMBER ? Integer.valueOf(scale.text()) : null;
   }
 }

@@ -1,8 +1,5 @@
 package dev.latchkey.fields.internal.schema;
 
-import static java.util.Objects.requireNonNullElse;
-
-import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.Examination.Column;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
@@ -21,20 +18,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which columns need another type or size. The size follows from the mapping alone. */
 final class TypeRules {
-
-  private static final Pattern DECIMAL =
-      Pattern.compile("(?:numeric|decimal)\\(\\d+,(-?\\d+)\\).*");
-
-  private static final Pattern TIME =
-      Pattern.compile("(?:timestamp|datetime|time)(?:\\((\\d)\\))?( with.*)?");
-
-  private static final int MICROSECONDS = 6;
 
   private final Examination table;
   private final Map<String, NewType> types = new LinkedHashMap<>();
@@ -266,8 +253,7 @@ final class TypeRules {
                   "The new size follows from the length in the mapping, which only @Size enforces. If the values are always shorter, declare their length")
               .settledByPause());
     }
-    judgeScale(column);
-    judgeSeconds(column);
+    table.ask(column, "its digits after the point", new FractionRules(table)::judge);
     Location stored = column.value().entry().stored();
     for (String each :
         stored == null ? List.<String>of() : table.ddl().obstaclesToAltering(stored)) {
@@ -279,49 +265,6 @@ final class TypeRules {
               ("the database cannot alter column %s while the %s uses it. Drop that first,"
                       + " and create it again afterwards")
                   .formatted(needs, each)));
-    }
-  }
-
-  /** The column rounds until it is altered, and afterwards only the mapping does. */
-  private void judgeScale(Column column) {
-    Matcher decimal = DECIMAL.matcher(column.value().type());
-    AttributeDescription.Decimal mapped = column.needs().decimal();
-    if (mapped != null
-        && decimal.matches()
-        && !Integer.valueOf(decimal.group(1)).equals(mapped.scale())) {
-      table.add(
-          column,
-          Weight.CAVEAT,
-          ("Column %s has the scale %s, but %s declares %s. To keep rounding as the column"
-                  + " does, declare @Column(precision = ..., scale = %s)")
-              .formatted(
-                  column.needs(),
-                  decimal.group(1),
-                  column.needs().attribute(),
-                  mapped.scale() == null
-                      ? "no scale, so values are no longer rounded"
-                      : "the scale %s, to which new values will be rounded"
-                          .formatted(mapped.scale()),
-                  decimal.group(1)));
-    }
-  }
-
-  private void judgeSeconds(Column column) {
-    Matcher time = TIME.matcher(column.value().type());
-    AttributeDescription.Decimal mapped = column.needs().decimal();
-    if (mapped == null || !time.matches()) {
-      return;
-    }
-    // PostgreSQL, whose types mention the zone, keeps microseconds by default, and MySQL seconds
-    int implied = time.group(2) == null ? 0 : MICROSECONDS;
-    int digits = time.group(1) == null ? implied : Integer.parseInt(time.group(1));
-    if (digits != requireNonNullElse(mapped.scale(), MICROSECONDS)) {
-      table.add(
-          column,
-          Weight.CAVEAT,
-          ("Column %s keeps %s digits of a second, which the mapping of %s does not say. To keep"
-                  + " rounding as the column does, declare @Column(secondPrecision = %s)")
-              .formatted(column.needs(), digits, column.needs().attribute(), digits));
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.sql.internal.syntax.Sql;
-import dev.latchkey.sql.internal.syntax.Token;
+import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import java.lang.reflect.Member;
 import org.hibernate.mapping.Column;
 import org.hibernate.models.spi.MemberDetails;
@@ -39,20 +38,7 @@ final class DeclaredScale {
     }
     return scale == null || annotation == null
         ? scale
-        : inDefinition(annotation.columnDefinition(), scale);
-  }
-
-  /**
-   * Reads the scale from a {@code columnDefinition}. A type for text or bytes describes the
-   * ciphertext, and says nothing about digits.
-   */
-  private static @Nullable Integer inDefinition(String definition, int declared) {
-    Sql type = Sql.read(definition).orElse(null);
-    if (type == null || !type.at(0).is("numeric", "decimal", "dec", "number")) {
-      return declared;
-    }
-    Token scale = type.inside(1).at(2);
-    return scale.kind() == Token.Kind.NUMBER ? Integer.valueOf(scale.text()) : null;
+        : PlaintextSize.scaleIn(annotation.columnDefinition(), scale);
   }
 
   private static boolean isWritten(Member member) {
