@@ -59,6 +59,7 @@ public final class HiddenLookups {
     }
     new NotEmptyProperties(environment)
         .check(new ComparedSecrets(reader, HiddenLookups::refuseToRead)::get);
+    new HiddenReferences(environment).refuseEmptyVariables();
     if (ProcessPurpose.in(environment) == Purpose.SERVICE) {
       serving = environment;
     }

@@ -118,12 +118,16 @@ final class CheckCommand implements Callable<Integer> {
     } else {
       check(references, List.of(), project.otherSources(environment));
     }
-    List<String> hidden =
-        new HiddenReferences(environment)
-            .describe(path -> fieldsOfPaths.getOrDefault(path, Set.of()));
+    HiddenReferences hidden = new HiddenReferences(environment);
+    check(
+        "variables",
+        () -> {
+          hidden.predictEmptyVariables(this::fieldsAt);
+          return "";
+        });
     warnings.addAll(project.sharedKeysets(environment));
     warnings.addAll(SiblingColumns.warnings(project));
-    warnings.addAll(hidden);
+    warnings.addAll(hidden.describe(this::fieldsAt));
     project
         .build()
         .howToPackage(it -> Environments.text(it, Environments.onlyFiles(environment)), List.of())
@@ -354,6 +358,10 @@ final class CheckCommand implements Callable<Integer> {
               .formatted(
                   PolicyName.commandToWrite(project, namespace), String.join("\n", missing)));
     }
+  }
+
+  private Set<String> fieldsAt(SecretReference path) {
+    return fieldsOfPaths.getOrDefault(path, Set.of());
   }
 
   private void check(String subject, Supplier<String> probe) {

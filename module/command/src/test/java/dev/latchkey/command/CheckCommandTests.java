@@ -83,6 +83,16 @@ class CheckCommandTests {
             "Warnings: 2")
         .doesNotContain("c4nary", "No problems");
 
+    System.setProperty("hidden.key", "");
+    try {
+      Run empty = Run.in(project, "check", "--profiles", "prod");
+      assertThat(empty.out()).contains("PROBLEM  variables: hidden.key is empty", "'hidden.key='");
+      assertThat(empty.code()).isEqualTo(1);
+      assertThat(Run.in(project, "check").code()).as("in development").isZero();
+    } finally {
+      System.clearProperty("hidden.key");
+    }
+
     Files.writeString(project.resolve("application.properties"), "hidden.key=c4nary");
     assertThat(Run.in(project, "check").out())
         .containsPattern("hidden.key does not use .*application.properties")

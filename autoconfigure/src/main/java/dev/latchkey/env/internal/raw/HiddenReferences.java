@@ -1,7 +1,9 @@
 package dev.latchkey.env.internal.raw;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.raw.PropertyLayers.Value;
 import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.internal.disk.Development;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * prefers. A value in one of the application's own files is a visible decision, and does not count.
  */
 public final class HiddenReferences {
+
+  static final String REMOVE_VARIABLE =
+      "An empty variable takes precedence over the stored secret, so remove the variable from the deployment. With Compose, remove its line under 'environment' too.";
 
   private static final Logger logger = LoggerFactory.getLogger(HiddenReferences.class);
 
@@ -53,12 +59,45 @@ public final class HiddenReferences {
     return unlessExempt(find(path -> Set.of(), this::isComparable));
   }
 
-  /** Returns the properties that would get a secret, if it were not for an empty variable. */
-  List<HiddenProperty> findEmptied() {
-    return unlessExempt(
-        find(path -> Set.of(), reference -> true).stream()
-            .filter(HiddenProperty::isEmptied)
-            .toList());
+  /**
+   * Refuses to start an application in which an empty variable replaces a secret. Tests and
+   * development start.
+   */
+  public void refuseEmptyVariables() {
+    refuse(unlessExempt(findEmptied(path -> Set.of())));
+  }
+
+  /**
+   * Refuses the same for an application in another process, unless it may be development.
+   *
+   * @param fields returns the fields at the path of an import that the environment has not read
+   */
+  public void predictEmptyVariables(Function<SecretReference, Set<String>> fields) {
+    if (!Development.isPossible(environment) || !Development.usesEmbeddedStore(environment)) {
+      refuse(findEmptied(fields));
+    }
+  }
+
+  private List<HiddenProperty> findEmptied(Function<SecretReference, Set<String>> fields) {
+    return find(fields, reference -> true).stream()
+        .filter(HiddenProperty::isEmptied)
+        .filter(
+            it ->
+                !new UnusedLogins(environment, PropertyLayers.of(environment, fields))
+                    .contain(it.name()))
+        .toList();
+  }
+
+  private static void refuse(List<HiddenProperty> emptied) {
+    if (!emptied.isEmpty()) {
+      throw new LatchkeyException(
+          emptied.stream()
+              .map(it -> Printable.name(it.describeEmptied()))
+              .collect(Collectors.joining("\n")),
+          REMOVE_VARIABLE
+              + " To leave the property empty on purpose, write '%s=' in the configuration file of this profile."
+                  .formatted(Printable.name(emptied.get(0).name())));
+    }
   }
 
   private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {

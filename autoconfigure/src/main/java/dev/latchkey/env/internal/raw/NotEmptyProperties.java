@@ -10,21 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * The properties that must not be empty: those whose reference an empty variable hides, and those
- * that the application lists. A login that a rotating secret replaces may be empty.
+ * The properties that the application lists as never empty. A login that a rotating secret replaces
+ * may still be empty.
  */
 public final class NotEmptyProperties {
 
   private static final String PROPERTY = "latchkey.lookups.not-empty";
-
-  private static final String REMOVE =
-      "An empty variable takes precedence over the stored secret, so remove the variable from the deployment. With Compose, remove its line under 'environment' too.";
 
   private final ConfigurableEnvironment environment;
   private final RawProperties properties;
@@ -41,40 +37,16 @@ public final class NotEmptyProperties {
    * @throws LatchkeyException if one of the properties is empty
    */
   public void check(Function<SecretReference, Optional<String>> secrets) {
-    refuseListed(secrets);
-    refuseEmptyVariables();
-  }
-
-  private void refuseEmptyVariables() {
-    List<HiddenProperty> emptied =
-        new HiddenReferences(environment)
-            .findEmptied().stream().filter(it -> isUsed(it.name())).toList();
-    if (!emptied.isEmpty()) {
-      throw new LatchkeyException(
-          emptied.stream()
-              .map(it -> Printable.name(it.describeEmptied()))
-              .collect(Collectors.joining("\n")),
-          REMOVE
-              + " To leave the property empty on purpose, write '%s=' in the configuration file of this profile."
-                  .formatted(Printable.name(emptied.get(0).name())));
-    }
-  }
-
-  private boolean isUsed(String name) {
-    return !new UnusedLogins(environment, layers()).contain(name);
-  }
-
-  private void refuseListed(Function<SecretReference, Optional<String>> secrets) {
     List<String> empty = new ArrayList<>();
     for (String name : names()) {
       originIfEmpty(name, secrets)
-          .filter(origin -> isUsed(name))
+          .filter(origin -> !new UnusedLogins(environment, layers()).contain(name))
           .ifPresent(it -> empty.add(Printable.name("%s is empty (%s)".formatted(name, it))));
     }
     if (!empty.isEmpty()) {
       throw new LatchkeyException(
           String.join("\n", empty),
-          REMOVE
+          HiddenReferences.REMOVE_VARIABLE
               + " If the secret itself is empty, store its value. To allow an empty value, remove the name from %s."
                   .formatted(PROPERTY));
     }
