@@ -15,7 +15,8 @@ public final class PrivateFiles {
 
   /**
    * Checks the place of a new file. A home directory can be a repository too, but is the usual
-   * place for a key. A working directory that is not a project, as on an offline machine, is allowed.
+   * place for a key. A working directory that is not a project, as on an offline machine, is
+   * allowed.
    *
    * @param option the option that names the place
    * @param kind what the option names: a file or a directory
