@@ -39,7 +39,7 @@ final class ChangeStream {
   }
 
   /**
-   * Returns whether only the server's time can tell where the stream begins. The driver shows no
+   * Returns whether only the server's time shows where the stream begins. The driver shows no
    * resume token before it has read from the stream.
    */
   boolean needsTime() {
