@@ -31,6 +31,7 @@ final class DeclaredKeysets {
           "latchkey.secrets",
           "latchkey.security",
           "latchkey.fields",
+          "latchkey.reencryption",
           "latchkey.store.memory");
 
   private DeclaredKeysets() {}

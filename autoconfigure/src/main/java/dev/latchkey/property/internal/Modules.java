@@ -34,6 +34,7 @@ public final class Modules {
           entry("latchkey.r2dbc", "latchkey-r2dbc"),
           entry("latchkey.rabbitmq", "latchkey-rabbitmq"),
           entry("latchkey.redis", "latchkey-redis"),
+          entry("latchkey.reencryption", "latchkey-reencryption"),
           entry("latchkey.security", "latchkey-security"),
           entry("latchkey.store.jdbc", "latchkey-store-jdbc"),
           entry("latchkey.vault", "latchkey-vault"));

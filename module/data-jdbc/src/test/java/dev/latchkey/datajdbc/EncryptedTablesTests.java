@@ -326,6 +326,34 @@ class EncryptedTablesTests {
   }
 
   @Test
+  void stopsARunBeforeItsFirstWriteUntilAnUpdateTriggerIsAllowed() {
+    jdbc.execute("create table memo (id bigint primary key, body varchar(255))");
+    jdbc.execute("insert into memo values (1, 'text')");
+    jdbc.execute(
+        "create trigger audit after update on memo for each row call '%s'"
+            .formatted(Lowering.class.getName()));
+    ApplicationContextRunner accepting =
+        application
+            .withUserConfiguration(KnownMemo.class)
+            .withPropertyValues("latchkey.fields.accept-plaintext=true");
+
+    accepting.run(
+        context -> {
+          keyset(context).perform(KeyAction.REENCRYPT, null, false, "unknown");
+          Awaitility.await()
+              .untilAsserted(
+                  () ->
+                      assertThat(keyset(context).status().reencryption().problem())
+                          .contains("latchkey.reencryption.allowed-triggers=AUDIT"));
+        });
+    assertThat(jdbc.queryForObject("select body from memo", String.class)).isEqualTo("text");
+
+    accepting
+        .withPropertyValues("latchkey.reencryption.allowed-triggers=audit")
+        .run(context -> assertThat(reencrypt(keyset(context))).isOne());
+  }
+
+  @Test
   void readsATableBackOnceAfterEverythingElseInItsTransaction() {
     jdbc.execute("create table firm (id bigint auto_increment primary key, city text, mail text)");
     jdbc.execute("create table branch (firm bigint, firm_key int, city text, mail text)");

@@ -24,6 +24,7 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
 
 /** A running application whose keys and rows outlive it, so that another version can follow. */
 public record Application(ApplicationContext context) {
@@ -106,6 +107,11 @@ public record Application(ApplicationContext context) {
 
   public KeysetOwner keyset(String name) {
     return context.getBean(RotationService.class).owned(name).orElseThrow();
+  }
+
+  /** Returns the bean that follows runs. While it is stopped, no run starts unasked. */
+  public Lifecycle jobs() {
+    return context.getBean("latchkeyReencryptionJobs", Lifecycle.class);
   }
 
   /** Returns the key that was active. */

@@ -251,6 +251,13 @@ record JobState(
         rateKey);
   }
 
+  /** The same run in the name of another requester. */
+  JobState takenOverBy(String requester) {
+    return new JobState(
+        format, requester, startedAt, instance, heartbeat, progress, scope, decrypts, earlier,
+        fills, rate, rateKey);
+  }
+
   JobState with(JobProgress reached) {
     return new JobState(
         format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier, fills, rate,

@@ -16,6 +16,7 @@ record NextPass(
     RunPlanner triggers,
     StepChecks checks,
     LateWriters writers,
+    MissedRows missed,
     Duration heartbeat,
     Clock clock) {
 
@@ -33,7 +34,7 @@ record NextPass(
       return last.isClaimable(found.age())
               && canWorkOn(last)
               && (writers.reasonToWait(last).isEmpty() || checks.isOutdated(last))
-          ? Optional.of(last)
+          ? Optional.of(resumed(last, found.age()))
           : Optional.empty();
     }
     return requester(last, found.age())
@@ -41,8 +42,19 @@ record NextPass(
         .or(() -> rest(last));
   }
 
+  /** A trigger that stops a run for missed rows must not hold up the run of a rotation. */
+  private JobState resumed(JobState last, Duration age) {
+    return MissedRows.hasRequested(last)
+        ? requesterForKeys(last, age).map(last::takenOverBy).orElse(last)
+        : last;
+  }
+
   /** In whose name a run follows the last run, which has ended; empty if none is due. */
   Optional<String> requester(@Nullable JobState last, Duration age) {
+    return requesterForKeys(last, age).or(() -> missed.due(last, age));
+  }
+
+  private Optional<String> requesterForKeys(@Nullable JobState last, Duration age) {
     return checks
         .due(last, age)
         .or(() -> triggers.due(last, age))

@@ -5,6 +5,7 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.store.Backend;
@@ -53,6 +54,7 @@ public final class ReencryptionAutoConfiguration {
         Binder.get(environment)
             .bind("latchkey.rotation.several-databases", Boolean.class)
             .orElse(false),
+        AllowedTriggers.in(environment),
         () -> declared(beans),
         () ->
             EveryBean.of(ReencryptionSource.class, beans).values().stream()

@@ -70,6 +70,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private final LateWriters writers;
   private final StepChecks checks;
   private final RunUrgency urgency;
+  private final MissedRows missed;
   private final NextPass passes;
   private final RunReport report;
 
@@ -84,6 +85,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private volatile boolean looked;
 
   private volatile Consumer<Set<String>> afterRun = names -> {};
+  private volatile @Nullable TriggerFacts updateTriggers;
   private volatile @Nullable ReencryptionWork work;
   private volatile @Nullable Thread worker;
   private boolean hasLeft;
@@ -118,13 +120,20 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.heartbeat = Collections.min(List.of(interval, LONGEST_HEARTBEAT));
     this.clock = clock;
     this.createdAt = clock.instant();
-    this.passes = new NextPass(keys, this.data, triggers, checks, writers, heartbeat, clock);
+    this.missed = new MissedRows(keyset.name(), counters, failures, interval);
+    this.passes =
+        new NextPass(keys, this.data, triggers, checks, writers, missed, heartbeat, clock);
     this.report = new RunReport(this.data, triggers, checks, passes, urgency, writers, failures);
   }
 
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
   void onEnd(Consumer<Set<String>> listener) {
     afterRun = listener;
+  }
+
+  /** Lets the update triggers of its tables stop a re-encryption. */
+  void stopFor(TriggerFacts facts) {
+    updateTriggers = facts;
   }
 
   synchronized void follow(Followers followers) {
@@ -250,6 +259,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
    * @param decrypts the data to decrypt; empty to re-encrypt
    */
   private synchronized void request(String by, List<String> decrypts, @Nullable Long rate) {
+    Optional.ofNullable(updateTriggers).ifPresent(TriggerFacts::forget);
     boolean wasWorking = repeated(() -> storeRequest(by, decrypts, rate));
     Following engine = following;
     if (engine != null && !wasWorking) {
@@ -272,11 +282,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       if (isFree(found)) {
         // an automatic retry keeps the problem until it gets further, so that no alert flaps
         claim(
-            limited(
-                isSame
-                    ? last.with(last.progress().retried())
-                    : passes.requested(by, decrypts, last),
-                rate),
+            limited(isSame ? retried(last, by) : passes.requested(by, decrypts, last), rate),
             found.generation());
       } else if (!isSame) {
         throw new RotationRefusedException(
@@ -289,6 +295,12 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       }
     }
     return wasWorking;
+  }
+
+  /** An operator's run may pass a trigger that stops a run for missed rows. */
+  private static JobState retried(JobState last, String by) {
+    JobState next = last.with(last.progress().retried());
+    return MissedRows.hasRequested(last) ? next.takenOverBy(by) : next;
   }
 
   /** The response says whether an inherited rate applies, which depends on the indexes. */
@@ -457,6 +469,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         .due(found)
         // rows must not move to a key that a restart would lose
         .filter(next -> isStaged ? keys.isCurrentIn(keysets) : keys.isStoredIn(keysets))
+        .filter(next -> !isNewForMissedRows(next, found) || stillMissesRows(found))
         .ifPresent(next -> claim(next, found == null ? 0 : found.generation()));
     Stage stage = found == null ? null : found.state().stage();
     if (work != null || found == null || stage == null) {
@@ -467,6 +480,20 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     } else if (checks.contradicts(found.state(), found.readAt(), data.names())) {
       restartWait(found);
     }
+  }
+
+  private static boolean isNewForMissedRows(JobState next, @Nullable Stored found) {
+    return MissedRows.hasRequested(next) && (found == null || found.state().progress().complete());
+  }
+
+  /** A count reports rows before a probe refuses their searches, and the keys may be outdated. */
+  private boolean stillMissesRows(@Nullable Stored found) {
+    return keys.isCurrentIn(keysets)
+        && probeIndexes().isEmpty()
+        && (found == null
+                ? missed.due(null, Duration.ZERO)
+                : missed.due(found.state(), found.age()))
+            .isPresent();
   }
 
   /** Once the next column is forgotten, or no other instance can run, the stage is obsolete. */
@@ -511,6 +538,10 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   private void run(JobState state, ReencryptionWork next) {
+    TriggerFacts facts = updateTriggers;
+    if (facts != null && !state.decryptsData()) {
+      next.obey(new TriggerHolds(facts, state, next::isStopped));
+    }
     next.run(
         () -> {
           writers.examine(state, data.all());
@@ -636,6 +667,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     if (hasEnded) {
       failures.expire();
       triggers.completed(/* here= */ work != null);
+      missed.completed(next.state(), clock.instant());
       keys.reencrypted();
       if (looked) {
         keys.rowsRead();

@@ -10,6 +10,7 @@ import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.store.Backend;
@@ -42,6 +43,7 @@ final class ReencryptionJobs
   private final Supplier<Backend> store;
 
   private final boolean hasSeveralDatabases;
+  private final AllowedTriggers allowedTriggers;
   private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
   private final List<ColumnCounter> counters;
@@ -64,6 +66,7 @@ final class ReencryptionJobs
       Duration interval,
       Supplier<Backend> store,
       boolean hasSeveralDatabases,
+      AllowedTriggers allowedTriggers,
       Supplier<Map<String, Reencryption<?>>> beans,
       Supplier<Stream<Reencryption<?>>> found,
       List<ColumnCounter> counters) {
@@ -73,6 +76,7 @@ final class ReencryptionJobs
     this.interval = interval;
     this.store = store;
     this.hasSeveralDatabases = hasSeveralDatabases;
+    this.allowedTriggers = allowedTriggers;
     this.beans = beans;
     this.found = found;
   }
@@ -192,6 +196,7 @@ final class ReencryptionJobs
             interval,
             Clock.systemUTC());
     job.onEnd(this::runEnded);
+    job.stopFor(new TriggerFacts(allowedTriggers, keys, counters, registered));
     owner.data().reencryptWith(job);
     jobs.add(job);
     if (running) {

@@ -45,10 +45,12 @@ final class ReencryptionWork implements Runnable {
   /** The later parts that the current pass is going to complete. */
   private List<Member<?>> finishing = List.of();
 
+  private final Map<List<Part<?>>, List<String>> triggersByTable = new HashMap<>();
   private long doneBefore;
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates(this::isStopped);
   private final Throttle throttle = new Throttle(System::nanoTime);
+  private RunHolds holds = RunHolds.NONE;
   private FailedParts failed;
   private @Nullable LatchkeyException hidden;
   private volatile JobProgress progress;
@@ -124,20 +126,18 @@ final class ReencryptionWork implements Runnable {
         data.what(), data.table(), data.decrypts(), total, 0, 0, 0, List.of(), List.of());
   }
 
-  /** Returns null if they are unknown, which does not interrupt the run. */
-  private static @Nullable List<String> triggers(Rows<?> rows) {
+  /**
+   * Returns the triggers that the updates of a part's table fire. Returns null if they are unknown,
+   * which does not interrupt the run.
+   */
+  private @Nullable List<String> triggers(Part<?> part, SharedRows shared) {
     try {
-      List<String> names = rows.triggers();
-      if (!names.isEmpty()) {
-        logger.warn(
-            "Updates of the {} fire these triggers: {}. If a trigger keeps the time of the last change, the run overwrites that time. If a trigger copies rows, the copies keep"
-                + " plaintext or older keys, and are not counted",
-            rows.what(),
-            String.join(", ", names));
-      }
-      return names;
+      return triggersByTable.computeIfAbsent(
+          shared.inTableOf(part),
+          table -> table.stream().flatMap(it -> it.rows().triggers().stream()).distinct().toList());
     } catch (Exception ex) {
-      logger.warn("The triggers of the {} are unknown: {}", rows.what(), ex.getClass().getName());
+      logger.warn(
+          "The triggers of the {} are unknown: {}", part.rows().what(), ex.getClass().getName());
       return null;
     }
   }
@@ -174,10 +174,18 @@ final class ReencryptionWork implements Runnable {
       doneBefore = 0;
       failed = new FailedParts(null);
     }
+    SharedRows shared = new SharedRows(parts);
+    holds.examine(
+        parts.stream()
+            .skip(Math.max(0, last))
+            .map(shared::inTableOf)
+            .filter(table -> !table.isEmpty())
+            .distinct()
+            .toList(),
+        underWay(progress, failed.hadFailures()));
     if (progress.total() == null) {
       progress = counted(progress, parts);
     }
-    SharedRows shared = new SharedRows(parts);
     for (int i = Math.max(0, last); i < parts.size(); i++) {
       Position from =
           i == last && reached != null ? reached : Position.of(parts.get(i).name(), null);
@@ -197,6 +205,15 @@ final class ReencryptionWork implements Runnable {
     return true;
   }
 
+  /** A table that the previous attempt may have left out is not under way because others are. */
+  private static Predicate<List<Part<?>>> underWay(JobProgress earlier, boolean hadFailures) {
+    return table ->
+        hadFailures
+            ? earlier.columns().stream()
+                .anyMatch(it -> it.changed() > 0 && it.table().equals(table.get(0).data().table()))
+            : earlier.reencrypted() > 0;
+  }
+
   /** Returns false if the work is stopped. */
   private boolean attempt(List<Part<?>> parts, int place, Position position, SharedRows shared) {
     Part<?> part = parts.get(place);
@@ -213,9 +230,10 @@ final class ReencryptionWork implements Runnable {
         return true;
       }
       // a pass also writes the other columns of its table
+      holds.require(shared.inTableOf(part));
       shared.inTableOf(part).forEach(each -> gates.require(each.rows(), each.data().decrypts()));
       Member<?> done = finished.remove(part);
-      boolean isComplete = done == null ? run(part, position, shared) : credit(done);
+      boolean isComplete = done == null ? run(part, position, shared) : credit(done, shared);
       if (isComplete) {
         gates.finish(part.rows(), part.data().decrypts());
       }
@@ -247,7 +265,7 @@ final class ReencryptionWork implements Runnable {
     Object after = rows.idAt(position);
     Run<I> run = part.data().start(rows, after);
     run.inJob(writtenEarlier.getOrDefault(part, 0L), /* isLast= */ true);
-    List<String> triggers = triggers(part.rows());
+    List<String> triggers = triggers(part, shared);
     List<Member<I>> members =
         failed.first() == null && rows instanceof Rows.OfColumn<I> column
             ? shared.pass(part, column, run, gates, finished.keySet())
@@ -277,9 +295,9 @@ final class ReencryptionWork implements Runnable {
    * Adds the rows of a finished part only now: an instance that resumes at an earlier position
    * reads them again. What it has written is part of the progress already.
    */
-  private <I> boolean credit(Member<I> done) {
+  private <I> boolean credit(Member<I> done, SharedRows shared) {
     Progress<I> all = done.run.end(true);
-    reporter(done.part, done.rows, done.run, List.of(), triggers(done.rows))
+    reporter(done.part, done.rows, done.run, List.of(), triggers(done.part, shared))
         .accept(new Progress<>(all.position(), true, all.read(), 0, 0, all.failed(), Map.of()));
     return !stopped;
   }
@@ -338,12 +356,17 @@ final class ReencryptionWork implements Runnable {
     throttle.stop();
   }
 
+  /** Sets what may keep this work from its tables. Must precede {@link #run}. */
+  void obey(RunHolds tables) {
+    holds = tables;
+  }
+
   /** Sets the most rows per second from now on. 0 means no limit. */
   void limit(long rate) {
     throttle.limit(rate);
   }
 
-  private boolean isStopped() {
+  boolean isStopped() {
     return stopped;
   }
 
@@ -416,6 +439,11 @@ final class ReencryptionWork implements Runnable {
     /** Whether the previous attempt has finished a table that follows one which still fails. */
     boolean isFinished(int place) {
       return first != null && earlier != null && !earlier.contains(place);
+    }
+
+    /** Whether a table has failed in the previous attempt. */
+    boolean hadFailures() {
+      return earlier != null;
     }
 
     void add(int place, Exception failure) {

@@ -127,6 +127,9 @@ record Notes(Path store, List<String> urls, Class<?> entity) {
             "--latchkey.keysets.notes.template=AES256_GCM",
             "--latchkey.keysets.index.template=HMAC_SHA256_PRF");
     java.command().addAll(List.of(arguments));
+    if (version.equals(CURRENT)) { // a release may not have the property
+      java.command().add("--latchkey.reencryption.allowed-triggers=counted");
+    }
     Process process = java.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(exitCode);

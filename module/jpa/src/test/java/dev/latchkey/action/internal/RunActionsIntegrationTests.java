@@ -374,6 +374,7 @@ class RunActionsIntegrationTests {
             "spring.datasource.username=" + schema.user(),
             "spring.datasource.hikari.minimum-idle=1",
             "latchkey.fields.plaintext.account.email=" + mode,
+            "latchkey.reencryption.allowed-triggers=disk",
             "latchkey.keysets.customers.template=AES256_GCM",
             "latchkey.keysets.index.template=HMAC_SHA256_PRF")
         .addBootstrapRegistryInitializer(

@@ -233,7 +233,9 @@ class IndexStepsIntegrationTests {
 
     run(
         alone(Account.class)
-            .withPropertyValues("spring.datasource.hikari.connection-init-sql=set role " + role)
+            .withPropertyValues(
+                "spring.datasource.hikari.connection-init-sql=set role " + role,
+                "latchkey.reencryption.allowed-triggers=spoil")
             .withBean(
                 Tenants.class,
                 () -> Tenants.of(() -> List.of("north"), (tenant, work) -> work.run())),

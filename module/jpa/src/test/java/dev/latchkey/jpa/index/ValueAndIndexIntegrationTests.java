@@ -186,7 +186,9 @@ class ValueAndIndexIntegrationTests {
                 "insert into cleared values (1, 'old@a'), (2, 'bob@a')");
     run(
         version(schema, keys, Cleared.class)
-            .withPropertyValues("latchkey.fields.plaintext.cleared.email=accept"),
+            .withPropertyValues(
+                "latchkey.fields.plaintext.cleared.email=accept",
+                "latchkey.reencryption.allowed-triggers=move"),
         application -> {
           schema.execute(
               """

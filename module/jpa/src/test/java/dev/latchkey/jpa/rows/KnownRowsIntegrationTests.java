@@ -138,6 +138,7 @@ class KnownRowsIntegrationTests {
     run(
         version(),
         application -> {
+          application.jobs().stop();
           save(application, LongStream.rangeClosed(1, 30).toArray());
 
           change("update account set email_index = null where id = 2", application);
@@ -152,6 +153,7 @@ class KnownRowsIntegrationTests {
           assertThat(awaitOnly("index-missing", application).text()).contains("16 of the rows");
           assertThat(refusal(() -> search("1@x", application)))
               .hasMessageContaining("no index yet");
+          application.jobs().start();
           application.reencrypt("index");
           assertThat(search("2@x", application)).containsExactly(2L);
 
@@ -264,8 +266,13 @@ class KnownRowsIntegrationTests {
         false);
   }
 
+  /** In the mode accept, no automatic run precedes the requested one. */
   private void assertDuringARun(String damage, boolean isRefused) {
-    ApplicationContextRunner version = version("latchkey.refresh.interval=100ms");
+    ApplicationContextRunner version =
+        version(
+            "latchkey.refresh.interval=100ms",
+            "latchkey.fields.plaintext.account.email=accept",
+            "latchkey.reencryption.allowed-triggers=stop");
     run(
         version,
         running -> {
@@ -327,12 +334,18 @@ class KnownRowsIntegrationTests {
     run(
         version(),
         running -> {
+          running.jobs().stop();
           fill(rows, running);
           assertThat(refuses(running)).isFalse();
           change("update account set " + damage, running);
           check.accept(running);
         });
-    run(version(), afterRestart.andThen(check));
+    run(
+        version(),
+        restarted -> {
+          restarted.jobs().stop();
+          afterRestart.andThen(check).accept(restarted);
+        });
   }
 
   @ParameterizedTest

@@ -51,6 +51,7 @@ class RoutedSearchIntegrationTests {
     run(
         routed(),
         running -> {
+          running.jobs().stop();
           Login.saveFirst(sound, running);
           insert(added, unindexed, isPlaintext);
           running.keyset("index").perform(KeyAction.COUNT, null, false, "alice");
@@ -59,6 +60,7 @@ class RoutedSearchIntegrationTests {
     run(
         routed("latchkey.fields.count-interval=0"),
         restarted -> {
+          restarted.jobs().stop();
           await().until(() -> refuses(restarted) == isRefused);
           assertThat(problems(restarted))
               .singleElement()
@@ -119,7 +121,7 @@ class RoutedSearchIntegrationTests {
   @Test
   void refusesWhileAFillHasLeftOutATenant() {
     run(
-        routed(),
+        routed("latchkey.reencryption.allowed-triggers=stop"),
         running -> {
           Login.saveFirst(100, running);
           insert(added, 20, false);
@@ -132,7 +134,7 @@ class RoutedSearchIntegrationTests {
     assertThat(old.text("select count(email_index) from login")).isEqualTo("100");
 
     run(
-        routed(),
+        routed("latchkey.reencryption.allowed-triggers=stop"),
         restarted -> {
           await().until(() -> refuses(restarted));
           added.execute("drop trigger stop on login");

@@ -63,7 +63,10 @@ class RowStatusIntegrationTests {
         "create function keep_history() returns trigger language plpgsql as 'begin return null; end'",
         "create trigger history after update on account for each row execute function keep_history()");
     ApplicationContextRunner accepting =
-        version(keys).withPropertyValues("latchkey.fields.accept-plaintext=true");
+        version(keys)
+            .withPropertyValues(
+                "latchkey.fields.accept-plaintext=true",
+                "latchkey.reencryption.allowed-triggers=history");
     run(
         accepting,
         application -> {

@@ -332,7 +332,9 @@ class SeveralColumnsIntegrationTests {
         };
     Application.run(
         Application.version(schema, keys, entity)
-            .withPropertyValues("latchkey.fields.count-interval=0")
+            .withPropertyValues(
+                "latchkey.fields.count-interval=0",
+                "latchkey.reencryption.allowed-triggers=recording")
             .withPropertyValues(settings)
             .withInitializer(context -> context.getBeanFactory().addBeanPostProcessor(watching)),
         application -> {

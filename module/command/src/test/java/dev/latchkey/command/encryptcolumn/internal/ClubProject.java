@@ -69,10 +69,12 @@ abstract class ClubProject {
   }
 
   void setMode(String mode) throws IOException {
+    setProperty("latchkey.fields.plaintext.club_member.email=" + mode);
+  }
+
+  void setProperty(String line) throws IOException {
     Files.write(
-        project.resolve("application.properties"),
-        List.of("latchkey.fields.plaintext.club_member.email=" + mode),
-        StandardOpenOption.APPEND);
+        project.resolve("application.properties"), List.of(line), StandardOpenOption.APPEND);
   }
 
   void usePostgres() throws IOException {

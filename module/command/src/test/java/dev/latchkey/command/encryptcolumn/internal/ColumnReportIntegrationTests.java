@@ -32,9 +32,10 @@ class ColumnReportIntegrationTests extends ClubProject {
     jdbc.execute(
         "create trigger history after update on club_member for each row execute function audit()");
 
+    setProperty("latchkey.reencryption.allowed-triggers=history");
+
     String report = followTheSteps();
 
-    assertThat(report).contains("The trigger history fires for each row that a run");
     assertThat(
             report
                 .replaceFirst("Store: .*\\R", "")
@@ -167,8 +168,10 @@ class ColumnReportIntegrationTests extends ClubProject {
         "create function set_last_update() returns trigger language plpgsql as $$ begin new.last_update = now(); return new; end $$");
     jdbc.execute(
         "create trigger last_updated before update on club_member for each row execute function set_last_update()");
-    assertThat(Run.in(project, "encrypt-column").out())
-        .containsPattern("trigger last_updated .* overwrites that time in every row");
+    Run stopped = Run.in(project, "encrypt-column", "--apply");
+    assertThat(stopped.out()).contains("would fire the trigger last_updated on club_member");
+    assertThat(stopped.code()).isOne();
+    assertThat(emails()).noneMatch(each -> each.startsWith("lk:"));
     String page = Files.readString(Path.of("../../docs/fields/columns.md"));
     int start = page.indexOf("create or replace trigger");
     jdbc.execute(

@@ -9,6 +9,7 @@ import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.PlaintextPolicy;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
@@ -223,6 +224,7 @@ public final class Rollout {
         chosen,
         database,
         each -> runs.containsKey(each) ? runs.get(each).overhead() : StoredForm.MOST_OVERHEAD,
+        AllowedTriggers.in(environment),
         plan);
   }
 

@@ -18,6 +18,7 @@ import dev.latchkey.fields.internal.schema.TableJudge;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.sql.internal.catalog.ColumnShape;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.TableIndex;
@@ -45,6 +46,7 @@ final class TableReports {
   private final List<AttributeDescription> unlocated;
   private final DataSource database;
   private final ToIntFunction<AttributeDescription> overhead;
+  private final AllowedTriggers allowedTriggers;
   private final RolloutPlan plan;
   private final Map<AttributeDescription, AttributeReport> reports = new HashMap<>();
 
@@ -58,11 +60,13 @@ final class TableReports {
       List<AttributeDescription> attributes,
       DataSource database,
       ToIntFunction<AttributeDescription> overhead,
+      AllowedTriggers allowedTriggers,
       RolloutPlan plan) {
     this.located = attributes.stream().filter(each -> each.place().isCertain()).toList();
     this.unlocated = attributes.stream().filter(each -> !each.place().isCertain()).toList();
     this.database = database;
     this.overhead = overhead;
+    this.allowedTriggers = allowedTriggers;
     this.plan = plan;
   }
 
@@ -201,6 +205,11 @@ final class TableReports {
     findings.addAll(ofRows);
     findings.addAll(ofIndexes(columns, verdict, connection));
     findings.addAll(ofNextColumns(columns, connection));
+    TriggerReport triggers = new TriggerReport(allowedTriggers, steps, connection);
+    findings.addAll(triggers.of(columns, verdict));
+    for (List<ColumnNeeds> copies : histories.values()) {
+      findings.addAll(triggers.of(copies, verdict));
+    }
     if (plan.hasPause()) {
       findings.addAll(PauseScript.obstacles(verdict));
     }

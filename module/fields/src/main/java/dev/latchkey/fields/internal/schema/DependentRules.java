@@ -109,14 +109,6 @@ record DependentRules(Examination table, TypeRules types) {
                 sees(column, Weight.CAVEAT, "the trigger " + trigger.name(), "");
               }
             });
-    for (String name : entry.updateTriggers()) {
-      table.add(
-          column,
-          Weight.NOTE,
-          ("The trigger %s fires for each row that a run updates. If it keeps the time of the last change, as in last_update, the first run overwrites that time in every row, so let it skip such updates first. If it copies rows, the"
-                  + " copies keep the plaintext, and later ciphertexts that Latchkey does not count")
-              .formatted(name));
-    }
   }
 
   private void judgeForeignKeys(Column column) throws SQLException {

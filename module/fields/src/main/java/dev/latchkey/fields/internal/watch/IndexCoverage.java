@@ -143,6 +143,11 @@ final class IndexCoverage {
     return mayLack;
   }
 
+  /** Returns how many ciphertexts of all tenants a search is known to miss. */
+  long missedRows() {
+    return gaps.values().stream().mapToLong(gap -> gap.rows.count()).sum();
+  }
+
   List<Gap> gaps() {
     return List.copyOf(gaps.values());
   }

@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -388,6 +389,37 @@ public final class KnownRows
                 each -> admitsDuplicates(each) || columnsOf(each).anyMatch(this::admitsDuplicates))
         || pairs.keySet().stream()
             .anyMatch(each -> each.what().equals(name) && each.unguarded().isPresent());
+  }
+
+  @Override
+  public boolean isAwaited(String name) {
+    return isUnguarded(name)
+        || indexes.stream()
+            .filter(each -> each.index().direct().what().equals(name))
+            .anyMatch(each -> each.missedRows() > each.index().failedRows().getAsLong())
+        || named(name)
+            .filter(each -> each.cipher() == null && pairOf(each.column()).isEmpty())
+            .anyMatch(each -> mayBeUnique(each.column()));
+  }
+
+  private Stream<WatchedColumn> named(String name) {
+    return columns.stream().filter(each -> each.column().what().equals(name));
+  }
+
+  /** An action does not start this bean, and so starts no run unasked. */
+  @Override
+  public Map<String, Long> missedRows(String keyset) {
+    List<IndexCoverage> own =
+        indexes.stream().filter(each -> each.index().keyset().equals(keyset)).toList();
+    if (!running || own.stream().anyMatch(it -> it.knownRefusal(Optional.empty()).isPresent())) {
+      return Map.of();
+    }
+    return own.stream()
+        .filter(each -> each.missedRows() > 0 && each.index().refusesPlaintext().getAsBoolean())
+        .filter(each -> !valuesMissKeys(each.index().direct()))
+        .collect(
+            Collectors.toMap(
+                each -> each.index().direct().what(), IndexCoverage::missedRows, Long::sum));
   }
 
   private Stream<FailedReads.Failure> unexplainedReads() {

@@ -8,6 +8,7 @@ import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.UpdateTriggers;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
@@ -85,7 +86,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** The names of the triggers that a replacement fires. */
   public List<String> updateTriggers() {
-    return query("inspected", connection -> entry(connection).updateTriggers());
+    return query("inspected", connection -> new UpdateTriggers(entry(connection)).names());
   }
 
   public boolean isUnique() {

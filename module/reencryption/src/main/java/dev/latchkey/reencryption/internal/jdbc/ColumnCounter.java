@@ -2,6 +2,7 @@ package dev.latchkey.reencryption.internal.jdbc;
 
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +20,19 @@ public interface ColumnCounter {
 
   /** Whether a unique index is known to lack rows of an index column. Sends no query. */
   boolean isUnguarded(String name);
+
+  /**
+   * Returns whether a column is an index whose encrypted rows a search misses, or in which a unique
+   * constraint misses each row that is outdated. May ask the database.
+   */
+  boolean isAwaited(String name);
+
+  /**
+   * Returns how many rows the searches of a keyset's indexes miss, by the name of each index whose
+   * values refuse plaintext. Empty while the searches of any of its indexes are refused, since an
+   * operator fills those at the right time. Sends no query.
+   */
+  Map<String, Long> missedRows(String keyset);
 
   /**
    * Called when a run on any instance has ended.

@@ -77,6 +77,14 @@ public record StoredRow<I>(
     return value instanceof String text ? text : "";
   }
 
+  /** Returns the bytes of the column, or of its source if it is computed. */
+  public byte[] origin() {
+    if (source instanceof byte[] binary) {
+      return binary;
+    }
+    return source == null ? bytes : text().getBytes(UTF_8);
+  }
+
   /** Roughly how many bytes its value, its source and its associated data have. */
   public long size() {
     long ofSource = source instanceof byte[] binary ? binary.length : 0;

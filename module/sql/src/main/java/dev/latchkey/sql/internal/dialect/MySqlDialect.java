@@ -6,6 +6,7 @@ import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.catalog.Location;
 import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.sql.internal.catalog.Relation;
+import dev.latchkey.sql.internal.catalog.SkippableTriggers;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.SqlText;
 import dev.latchkey.sql.internal.catalog.TableIndex;
@@ -22,13 +23,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** MySQL and MariaDB, which may cut values silently and may not roll back. */
-final class MySqlDialect extends Dialect {
+final class MySqlDialect extends Dialect implements SkippableTriggers {
 
   /** All {@code varchar} columns of a table share 65,535 bytes, and a character takes four. */
   static final long VARCHARS_PER_ROW = 16_000;
@@ -467,6 +469,11 @@ final class MySqlDialect extends Dialect {
   @Override
   protected boolean changesRows(String function) {
     return AGGREGATES.matcher(function).matches();
+  }
+
+  @Override
+  public String adviceToSkip(Relation table, String trigger, Predicate<String> isSkipped) {
+    return "replace it with a column that has `on update current_timestamp`, if it only keeps a time";
   }
 
   @Override

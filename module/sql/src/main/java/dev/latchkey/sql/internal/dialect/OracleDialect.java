@@ -4,15 +4,17 @@ import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.catalog.Location;
 import dev.latchkey.sql.internal.catalog.Relation;
+import dev.latchkey.sql.internal.catalog.SkippableTriggers;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.Trigger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Oracle, as its documentation describes it. No test runs it. */
-final class OracleDialect extends Dialect {
+final class OracleDialect extends Dialect implements SkippableTriggers {
 
   private static final int DUPLICATE = 1;
 
@@ -182,6 +184,22 @@ final class OracleDialect extends Dialect {
         },
         table.schema(),
         table.name());
+  }
+
+  @Override
+  public List<String> firingColumns(Relation table, String trigger) throws SQLException {
+    return queries.all(
+        "select column_name from all_trigger_cols where table_owner = ? and table_name = ?"
+            + " and trigger_name = ? and column_list = 'YES'",
+        row -> row.getString(1),
+        table.schema(),
+        table.name(),
+        trigger);
+  }
+
+  @Override
+  public String adviceToSkip(Relation table, String trigger, Predicate<String> isSkipped) {
+    return FOR_OTHER_COLUMNS;
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.catalog.ForeignKey;
 import dev.latchkey.sql.internal.catalog.Location;
 import dev.latchkey.sql.internal.catalog.Relation;
+import dev.latchkey.sql.internal.catalog.SkippableTriggers;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.catalog.Trigger;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * PostgreSQL. The queries of its catalog need no privilege and do not fail for a missing table,
  * since that would abort the transaction of the application.
  */
-final class PostgresDialect extends Dialect {
+final class PostgresDialect extends Dialect implements SkippableTriggers {
 
   private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
 
@@ -465,6 +467,31 @@ final class PostgresDialect extends Dialect {
     return queries.exists(
         "select 1 from pg_largeobject_metadata where oid = least(?::bigint, 4294967295)::oid",
         Long.toString(number));
+  }
+
+  @Override
+  public List<String> firingColumns(Relation table, String trigger) throws SQLException {
+    return queries.all(
+        TREE + PostgresTriggers.FIRING_COLUMNS,
+        row -> row.getString(1),
+        table.schema(),
+        table.name(),
+        trigger);
+  }
+
+  @Override
+  public String adviceToSkip(Relation table, String trigger, Predicate<String> isSkipped)
+      throws SQLException {
+    List<String> statements =
+        queries.all(
+            TREE + PostgresTriggers.REPLACEABLE,
+            row -> PostgresTriggers.skipping(row, isSkipped),
+            table.schema(),
+            table.name(),
+            trigger);
+    return statements.isEmpty()
+        ? FOR_OTHER_COLUMNS
+        : "run `%s;`".formatted(String.join("; ", statements));
   }
 
   @Override

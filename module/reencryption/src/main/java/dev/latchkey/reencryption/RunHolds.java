@@ -1,0 +1,27 @@
+package dev.latchkey.reencryption;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Keeps one attempt of a run from the tables that it must leave as they are. */
+interface RunHolds {
+
+  /** Holds no table back. */
+  RunHolds NONE = new RunHolds() {};
+
+  /**
+   * Examines all tables before the first write.
+   *
+   * @param tables the parts of each table and tenant that the attempt has yet to visit
+   * @param isUnderWay whether an earlier attempt has begun the work that includes a table
+   * @throws dev.latchkey.LatchkeyException if the run must not write at all
+   */
+  default void examine(List<List<Part<?>>> tables, Predicate<List<Part<?>>> isUnderWay) {}
+
+  /**
+   * Admits a pass through a table.
+   *
+   * @throws dev.latchkey.LatchkeyException if the run must leave this table
+   */
+  default void require(List<Part<?>> table) {}
+}

@@ -1,0 +1,161 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
+import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
+import dev.latchkey.reencryption.internal.RoutedReencryptor;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
+import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Asks the databases what {@link TriggerHolds} has to know. A stopped run is tried again every few
+ * heartbeats, so each attempt reads the catalog, but the answers about rows are kept.
+ */
+final class TriggerFacts {
+
+  /** The rows that a question is about. */
+  enum Content {
+    ANY,
+    PLAINTEXT,
+    CIPHERTEXT
+  }
+
+  private record Question(String part, Content content, long key) {}
+
+  private final AllowedTriggers allowed;
+  private final DataReencryption.Keyset keyset;
+  private final List<ColumnCounter> counters;
+  private final List<Reencryption<?>> registered;
+  private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
+
+  /**
+   * Creates the facts for the runs of one keyset.
+   *
+   * @param registered the data of all keysets, whose runs a trigger has to skip alike
+   */
+  TriggerFacts(
+      AllowedTriggers allowed,
+      DataReencryption.Keyset keyset,
+      List<ColumnCounter> counters,
+      List<Reencryption<?>> registered) {
+    this.allowed = allowed;
+    this.keyset = keyset;
+    this.counters = counters;
+    this.registered = registered;
+  }
+
+  AllowedTriggers allowed() {
+    return allowed;
+  }
+
+  /** Returns the triggers that the updates of a part would fire, and that are not allowed. */
+  List<Undecided> undecided(Part<?> part) {
+    Column<?> column = columnOf(part);
+    String table = column.sql().table();
+    List<String> rewritten = columnsOf(table, any -> true);
+    // the indexes are filled in step 2 of a rollout, and only step 3 drops a trigger
+    List<String> migrated = columnsOf(table, Reencryption::writesPlaintext);
+    return column.query(
+        "inspected",
+        it -> allowed.undecided(it, table, column.sql().column(), rewritten, migrated));
+  }
+
+  private static Column<?> columnOf(Part<?> part) {
+    return ((Rows.OfColumn<?>) part.rows()).column();
+  }
+
+  private List<String> columnsOf(String table, Predicate<Reencryption<?>> isWanted) {
+    return registered.stream()
+        .filter(isWanted)
+        .flatMap(each -> each.column().stream())
+        .<JdbcColumnSql<?>>map(ColumnSource::sql)
+        .filter(sql -> sql.table().equals(table))
+        .map(JdbcColumnSql::column)
+        .distinct()
+        .toList();
+  }
+
+  boolean followsCompromise() {
+    return keyset.mayUseCompromisedKey();
+  }
+
+  /** Returns whether searches or a unique constraint would gain from new values in a part. */
+  boolean isAwaited(Part<?> part) {
+    String name = part.data().what();
+    return keyset.searchesMissOlderRows()
+        || keyset.uniqueColumns().containsKey(name)
+        || counters.stream().anyMatch(each -> each.isAwaited(name));
+  }
+
+  /** Returns whether a part has such a row that needs a new value. Reads up to the first one. */
+  boolean changes(Part<?> part, Content content, BooleanSupplier isStopped) {
+    Optional<Predicate<StoredRow<?>>> plaintext = plaintextIn(columnOf(part).sql());
+    if (content == Content.PLAINTEXT && plaintext.isEmpty()) {
+      return false;
+    }
+    Predicate<StoredRow<?>> isWanted =
+        plaintext
+            .filter(it -> content != Content.ANY)
+            .map(it -> content == Content.PLAINTEXT ? it : it.negate())
+            .orElse(row -> true);
+    Question question = new Question(part.name(), content, part.data().primaryKeyId());
+    Boolean known = answers.get(question);
+    boolean answer = known != null ? known : search(part, isWanted, isStopped);
+    answers.put(question, answer);
+    return answer;
+  }
+
+  /** Returns the test for plaintext in a column, or in its source; empty if that refuses it. */
+  private Optional<Predicate<StoredRow<?>>> plaintextIn(JdbcColumnSql<?> column) {
+    return registered.stream()
+        .filter(Reencryption::acceptsPlaintext)
+        .filter(
+            each ->
+                each.column()
+                    .map(ColumnSource::sql)
+                    .filter(
+                        it ->
+                            it.table().equals(column.table())
+                                && it.column().equals(column.source()))
+                    .isPresent())
+        .findFirst()
+        .map(each -> (RoutedReencryptor) each.reencryptor())
+        .map(values -> row -> !row.isObsolete() && values.isForeign(row.origin()));
+  }
+
+  /** A row that fails counts too, since a plaintext fails only until the run has set its index. */
+  private static <I> boolean search(
+      Part<I> part, Predicate<StoredRow<?>> isWanted, BooleanSupplier isStopped) {
+    Rows<I> rows = part.data().ordered(part.rows(), Position.of(part.name(), null));
+    Run<I> run = part.data().start(rows, null);
+    for (Iterator<StoredRow<I>> all = rows.after(null, part.data().batch()); all.hasNext(); ) {
+      if (isStopped.getAsBoolean()) {
+        throw new CancellationException();
+      }
+      StoredRow<I> row = all.next();
+      if (!row.isNull() && isWanted.test(row) && !run.needsNothing(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Forgets the answers about rows. */
+  void forget() {
+    answers.clear();
+  }
+
+  boolean remembersRows() {
+    return !answers.isEmpty();
+  }
+}

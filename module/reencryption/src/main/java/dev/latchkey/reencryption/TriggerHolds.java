@@ -1,0 +1,147 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.TriggerFacts.Content;
+import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops a re-encryption before its first write while it would fire an update trigger about which
+ * the team has not decided.
+ *
+ * <p>A table is <em>urgent</em> if stopping would do more harm: after a compromise, if the run is
+ * under way, or while searches or a unique constraint wait for the index of encrypted rows. A run
+ * writes its urgent tables, unless a trigger would see plaintext, and leaves only the others. A run
+ * for {@link MissedRows} has no urgent tables, since no operator has asked for it.
+ */
+final class TriggerHolds implements RunHolds {
+
+  private static final Logger logger = LoggerFactory.getLogger(TriggerHolds.class);
+
+  private final TriggerFacts facts;
+  private final boolean hasExceptions;
+  private final BooleanSupplier isStopped;
+
+  /** The triggers that hold back each table that has been judged; empty if none does. */
+  private final Map<List<Part<?>>, List<Undecided>> judged = new LinkedHashMap<>();
+
+  private Predicate<List<Part<?>>> isUnderWay = table -> false;
+
+  TriggerHolds(TriggerFacts facts, JobState run, BooleanSupplier isStopped) {
+    this.facts = facts;
+    this.hasExceptions = !MissedRows.hasRequested(run);
+    this.isStopped = isStopped;
+  }
+
+  @Override
+  public void examine(List<List<Part<?>>> tables, Predicate<List<Part<?>>> underWay) {
+    isUnderWay = underWay;
+    boolean usesOlderAnswers = facts.remembersRows();
+    tables.forEach(table -> orLater(() -> !judge(table).isEmpty()));
+    if (!objections().isEmpty()) {
+      if (tables.stream().noneMatch(it -> orLater(() -> judge(it).isEmpty() && isUrgent(it)))) {
+        throw refusal();
+      }
+      return;
+    }
+    facts.forget();
+    if (usesOlderAnswers) { // they may keep a run stopped, but must not let it write
+      judged.clear();
+      examine(tables, underWay);
+    }
+  }
+
+  /** A table that fails does not hold up the others, and is judged again before its pass. */
+  private static boolean orLater(BooleanSupplier question) {
+    try {
+      return question.getAsBoolean();
+    } catch (RuntimeException ex) {
+      logger.debug("The triggers of a table are judged later: {}", ex.getClass().getName());
+      return false;
+    }
+  }
+
+  @Override
+  public void require(List<Part<?>> table) {
+    List<Undecided> holding;
+    try {
+      holding = judge(table);
+    } catch (UnseenTriggers ex) {
+      return;
+    }
+    if (!holding.isEmpty()) {
+      throw refusal();
+    }
+  }
+
+  private List<Undecided> judge(List<Part<?>> table) {
+    List<Undecided> known = judged.get(table);
+    if (known != null) {
+      return known;
+    }
+    List<Undecided> fired = new ArrayList<>();
+    for (Part<?> part : table) {
+      List<Undecided> triggers = undecided(part);
+      if (!triggers.isEmpty() && facts.changes(part, Content.ANY, isStopped)) {
+        fired.addAll(triggers);
+      }
+    }
+    if (!fired.isEmpty() && isUrgent(table) && !changesPlaintext(table)) {
+      logger.warn(
+          "The re-encryption of table {} cannot wait, and fires these triggers: {}",
+          fired.get(0).table(),
+          String.join(", ", fired.stream().map(Undecided::name).distinct().toList()));
+      fired.clear();
+    }
+    judged.put(table, fired);
+    return fired;
+  }
+
+  private List<Undecided> undecided(Part<?> part) {
+    try {
+      return facts.undecided(part);
+    } catch (RuntimeException ex) {
+      throw new UnseenTriggers(ex);
+    }
+  }
+
+  private boolean isUrgent(List<Part<?>> table) {
+    return hasExceptions
+        && (facts.followsCompromise()
+            || isUnderWay.test(table)
+            || table.stream()
+                .anyMatch(
+                    it -> facts.isAwaited(it) && facts.changes(it, Content.CIPHERTEXT, isStopped)));
+  }
+
+  private boolean changesPlaintext(List<Part<?>> table) {
+    return table.stream().anyMatch(it -> facts.changes(it, Content.PLAINTEXT, isStopped));
+  }
+
+  private List<Undecided> objections() {
+    return judged.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** The status shows only the message of a failure, so that has the ways out. */
+  private LatchkeyException refusal() {
+    return new LatchkeyException(
+        facts.allowed().objection(objections()), "Take one of these two ways.");
+  }
+
+  /** The catalog cannot be read. A trigger that Latchkey cannot see stops no run. */
+  private static final class UnseenTriggers extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    UnseenTriggers(RuntimeException cause) {
+      super(cause);
+    }
+  }
+}
