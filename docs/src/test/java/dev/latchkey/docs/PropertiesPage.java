@@ -44,7 +44,7 @@ final class PropertiesPage {
           new Section("Mounted files", "latchkey.directory."),
           new Section("AWS Secrets Manager and Parameter Store", "latchkey.aws."),
           new Section("Refresh and rotation in general", "latchkey.refresh.", "latchkey.rotation."),
-          new Section("Encrypted fields", "latchkey.fields."),
+          new Section("Encrypted fields", "latchkey.fields.", "latchkey.reencryption."),
           new Section("Spring Security", "latchkey.security."),
           new Section("HikariCP", "latchkey.datasource"),
           new Section("Redis", "latchkey.redis."),
