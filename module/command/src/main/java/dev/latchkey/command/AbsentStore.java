@@ -1,14 +1,14 @@
 package dev.latchkey.command;
 
-import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.IssuedCredentials;
+import dev.latchkey.store.internal.PutCommand;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers for an embedded store that does not exist yet, and therefore has no secret. */
-final class AbsentStore implements SecretSource {
+record AbsentStore(PutCommand put) implements SecretSource {
 
   @Override
   public Optional<SecretValue> read(String path, @Nullable String version) {
@@ -17,10 +17,7 @@ final class AbsentStore implements SecretSource {
 
   @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
-    return IssuedCredentials.howToGet(path)
-        .or(
-            () ->
-                Optional.of(Shell.command("Write it: `latchkey secret put %s %s`.", path, field)));
+    return IssuedCredentials.howToGet(path).or(() -> Optional.of(put.advice(path, field)));
   }
 
   @Override

@@ -20,7 +20,6 @@ import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.file.internal.MissingStoreException;
-import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.sealed.internal.SealedSettings;
@@ -36,6 +35,7 @@ import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
 import dev.latchkey.store.internal.DatabaseConnection.MissingTableException;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
 import java.time.Clock;
@@ -230,7 +230,7 @@ final class CheckCommand implements Callable<Integer> {
       if (secrets != SecretStore.vault) {
         SecretSource source =
             secrets == SecretStore.file
-                ? new AbsentStore()
+                ? new AbsentStore(put())
                 : project.sealed(environment).open(project.advice());
         check(references, List.of(), project.sources(environment, source));
       }
@@ -477,18 +477,20 @@ final class CheckCommand implements Callable<Integer> {
   private String howToWrite(SecretReference reference, boolean isNew, SecretSource source) {
     String path = reference.path();
     String field = Objects.requireNonNullElse(reference.field(), "name");
-    String put = project.advice().command("secret", "put", path, field);
     if (source instanceof SealedSecrets) {
       return "Seal it: `%s%s`."
-          .formatted(reference.generate() != null ? "openssl rand -hex 32 | " : "", put);
+          .formatted(
+              reference.generate() != null ? "openssl rand -hex 32 | " : "",
+              put().line(path, field));
     }
-    String general = Shell.command("`latchkey secret put %s %s`", path, field);
-    String complete = "`%s`".formatted(put);
-    // `vault kv put` replaces a whole path, so the command for a second field drops the first.
     boolean canPut = reference.prefix().equals(SecretReference.VAULT) && source.mayWrite(path);
     return source
         .howToWrite(path, field, isNew)
-        .map(text -> canPut ? "Write it: %s.".formatted(complete) : text.replace(general, complete))
+        .map(text -> canPut ? put().advice(path, field) : text)
         .orElse("Write it to the %s.".formatted(source.description()));
+  }
+
+  private PutCommand put() {
+    return (path, field) -> project.advice().command("secret", "put", path, field);
   }
 }
