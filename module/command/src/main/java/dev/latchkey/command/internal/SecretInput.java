@@ -13,7 +13,7 @@ final class SecretInput {
   /** The terminal of Linux drops the rest of a line after this number of bytes. */
   private static final int LONGEST_TYPED_LINE = 4095;
 
-  /** The first line of PEM or JSON. Java's console does not tell whether more was pasted. */
+  /** The first line of PEM or JSON. Java's console does not show whether more was pasted. */
   private static final Pattern FIRST_OF_SEVERAL_LINES =
       Pattern.compile("-----BEGIN [^-]+-----|\\{");
 

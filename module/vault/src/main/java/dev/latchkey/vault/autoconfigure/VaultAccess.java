@@ -164,7 +164,7 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer, Check
         : policies(access, engineRules).texts();
   }
 
-  /** A check begins here. It reports an outage at once, but waits for a quota as startup does. */
+  /** A check begins here. It waits for a quota as startup does, but for no other outage. */
   @Override
   public String checkLogin() {
     VaultConnection open = requireNonNull(connection);

@@ -26,7 +26,7 @@ final class MissingPermissions {
   private Supplier<List<PolicyLine>> policy = List::of;
 
   /**
-   * @param capabilities returns Vault's answer or its denial, and fails during an outage
+   * @param capabilities returns Vault's response or its denial, and fails during an outage
    */
   MissingPermissions(Function<List<String>, VaultAnswer> capabilities) {
     this.capabilities = capabilities;

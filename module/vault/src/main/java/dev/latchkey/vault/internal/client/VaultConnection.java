@@ -191,7 +191,7 @@ public final class VaultConnection implements AutoCloseable {
         address, attempt, PolicyLine.allowing(path, capabilities), mounting, permissions);
   }
 
-  /** Returns the token's capabilities, or Vault's refusal to tell them. Anything else fails. */
+  /** Returns the token's capabilities, or Vault's refusal to show them. Anything else fails. */
   private VaultAnswer capabilities(List<String> paths) {
     String path = "sys/capabilities-self";
     VaultAnswer answer = post(path, Map.of("paths", paths));
