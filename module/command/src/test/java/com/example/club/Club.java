@@ -74,7 +74,9 @@ public final class Club {
     @Id Long id;
     Long clubId;
 
-    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    @Encrypted(
+        value = "customers",
+        index = @BlindIndex(keyset = "index", normalization = Normalization.UNICODE))
     String payer;
 
     @Column(precision = 19, scale = 2)

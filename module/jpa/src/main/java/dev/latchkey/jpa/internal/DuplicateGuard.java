@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
-import dev.latchkey.fields.internal.watch.UnguardedKeys;
+import dev.latchkey.fields.internal.write.IndexedTable;
 import dev.latchkey.fields.internal.write.UnguardedKey;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 /** Rejects a duplicate in the place of a unique key that does not guard all rows. */
 final class DuplicateGuard implements PreInsertEventListener, PreUpdateEventListener {
 
-  private final Map<String, UnguardedKeys> byTable = new HashMap<>();
+  private final Map<String, IndexedTable> byTable = new HashMap<>();
 
   private interface Search {
     boolean finds(Connection connection) throws SQLException;
   }
 
-  DuplicateGuard(List<UnguardedKeys> tables) {
-    tables.forEach(each -> byTable.put(each.table(), each));
+  DuplicateGuard(List<IndexedTable> tables) {
+    tables.forEach(each -> byTable.put(each.name(), each));
   }
 
   @Override
@@ -53,9 +53,9 @@ final class DuplicateGuard implements PreInsertEventListener, PreUpdateEventList
   private void check(
       AbstractPreDatabaseOperationEvent event, Function<TableDetails, EntityRow> rows) {
     for (TableDetails table : event.getPersister().getTableMappings()) {
-      UnguardedKeys keys = byTable.get(table.getTableName());
-      if (keys != null) {
-        for (UnguardedKey key : keys.now(Sessions.ownTenant(event.getSession()))) {
+      IndexedTable indexed = byTable.get(table.getTableName());
+      if (indexed != null) {
+        for (UnguardedKey key : indexed.unguardedKeys(Sessions.ownTenant(event.getSession()))) {
           EntityRow row = rows.apply(table);
           require(key, connection -> key.rejects(row, connection), event.getSession());
         }
@@ -69,10 +69,11 @@ final class DuplicateGuard implements PreInsertEventListener, PreUpdateEventList
     if (attribute == null || value == null || !session.isTransactionInProgress()) {
       return;
     }
-    for (UnguardedKeys keys : byTable.values()) {
-      for (AttributeColumn column : keys.indexed()) {
+    for (IndexedTable indexed : byTable.values()) {
+      for (AttributeColumn column : indexed.columns()) {
         if (column.declared().cipher().name().equals(attribute.declared().cipher().name())) {
-          keys.now(Sessions.ownTenant(session))
+          indexed
+              .unguardedKeys(Sessions.ownTenant(session))
               .forEach(
                   key -> beforeCommit(key, attribute.limits().rounded(value), column, session));
         }

@@ -94,7 +94,7 @@ public final class EncryptedEntities implements Integrator {
     SessionWrites sessions = new SessionWrites();
     WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);
-    DuplicateGuard duplicates = new DuplicateGuard(columns.uniqueKeys());
+    DuplicateGuard duplicates = new DuplicateGuard(columns.indexedTables());
     steps.add(duplicates);
     steps.register(listeners);
     attributes.guardedBy(

@@ -22,6 +22,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MappedSuperclass;
+import jakarta.persistence.Table;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -411,6 +412,34 @@ class DuplicatesIntegrationTests {
           assertThat(accepts(application, session -> session.persist(account))).isFalse();
           account.email = "bob@x";
           assertThat(accepts(application, session -> session.persist(account))).isTrue();
+        });
+  }
+
+  @Entity(name = "Buyer")
+  @Table(name = "account")
+  static class Buyer {
+    @Id Long id = 9L;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "ann@x";
+  }
+
+  @Entity(name = "Seller")
+  static class Seller extends Buyer {}
+
+  @Test
+  void comparesTheDiscriminatorAlsoInAStatelessSession() {
+    Schema schema =
+        accounts("alter table account add dtype text, add unique (dtype, email_index)")
+            .execute("update account set dtype = 'Seller'");
+    run(
+        version(schema, keys, Buyer.class, Seller.class).withPropertyValues(ACCEPT),
+        application -> {
+          SessionFactory factory = application.factory();
+          assertThatThrownBy(() -> factory.inStatelessSession(it -> it.insert(new Seller())))
+              .isInstanceOf(ConstraintViolationException.class);
+          factory.inStatelessTransaction(it -> it.insert(new Buyer()));
+          factory.inStatelessTransaction(it -> it.update(it.get(Seller.class, 1L)));
         });
   }
 

@@ -73,6 +73,16 @@ class PauseIntegrationTests extends ClubProject {
   }
 
   @Test
+  void savesTheMigrationIfTheAnnotationStatesTheDefaultNormalization() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    compile(Club.Fee.class);
+    jdbc.execute(
+        "create table club_fee (id bigint primary key, club_id bigint, payer varchar(40), amount decimal(19, 2))");
+
+    assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("ignores case");
+  }
+
+  @Test
   void asksForPausedWritesIfNoSaveCanSearchInThePlaceOfTheKey() throws IOException {
     usePostgres();
     compile(Club.Member.class);
@@ -266,7 +276,9 @@ class PauseIntegrationTests extends ClubProject {
     assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("set data type");
     migrate();
 
-    assertThat(saveWithPause().out()).contains("No statement can run now").doesNotContain("Keep writes");
+    assertThat(saveWithPause().out())
+        .contains("No statement can run now")
+        .doesNotContain("Keep writes");
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param others the other parts of the key, as columns or expressions
  * @param filter the condition of a partial key; null if it covers all rows
  * @param hasMoved false if the key is still on the encrypted columns
- * @param isDecidable whether a query before a write can tell that the key would reject the row
+ * @param isDecidable whether a query before a write can show that the key would reject the row
  */
 public record UniqueRule(
     String name,
@@ -31,7 +31,7 @@ public record UniqueRule(
     boolean hasMoved,
     boolean isDecidable) {
 
-  /** Stands for an encrypted value or its index in an expression: equal, and not null. */
+  /** Replaces an encrypted value or its index in an expression: equal, and not null. */
   private static final String SAME = "1";
 
   /** Returns the rule of a key; empty unless it covers blind indexes, and no next column. */

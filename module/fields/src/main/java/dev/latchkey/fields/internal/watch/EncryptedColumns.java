@@ -5,6 +5,7 @@ import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.IndexedTable;
 import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -111,11 +112,11 @@ public final class EncryptedColumns {
       return guard;
     }
 
-    /** Returns what the writes to each added table with a blind index have to ask. */
-    public List<UnguardedKeys> uniqueKeys() {
+    /** Returns the added tables that have a blind index. */
+    public List<IndexedTable> indexedTables() {
       return GuardedTable.of(guards).stream()
-          .map(each -> new UnguardedKeys(each, database, rows, searches::indexOf))
-          .filter(each -> !each.indexed().isEmpty())
+          .<IndexedTable>map(each -> new UnguardedKeys(each, database, rows, searches::indexOf))
+          .filter(each -> !each.columns().isEmpty())
           .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.DuplicateSearch;
+import dev.latchkey.fields.internal.write.IndexedTable;
 import dev.latchkey.fields.internal.write.UnguardedKey;
 import dev.latchkey.reencryption.internal.Route;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * rows without an index, rows with the index of another key or normalization, and all rows if it
  * has not moved to the index. Sends no query, but may wait briefly for the first probe.
  */
-public final class UnguardedKeys {
+final class UnguardedKeys implements IndexedTable {
 
   private final GuardedTable table;
   private final DataSource database;
@@ -35,28 +36,25 @@ public final class UnguardedKeys {
     this.indexes = indexes;
   }
 
-  public String table() {
+  @Override
+  public String name() {
     return table.name();
   }
 
-  /** Returns the columns that have a blind index. */
-  public List<AttributeColumn> indexed() {
+  @Override
+  public List<AttributeColumn> columns() {
     return table.columns().stream()
         .map(ColumnGuard::column)
         .filter(it -> it.index() != null)
         .toList();
   }
 
-  /**
-   * Returns the keys for which a write has to look for a duplicate; none in a healthy table.
-   *
-   * @param tenant whose own tables are written; null if all tenants share them
-   */
-  public List<UnguardedKey> now(@Nullable String tenant) {
+  @Override
+  public List<UnguardedKey> unguardedKeys(@Nullable String tenant) {
     TableProblems tables = rows.get().tables();
     UniqueKeys keys = tables.keysOf(table, tenant);
     if (keys == null
-        && indexed().stream().anyMatch(it -> hasPlaintext(it, tenant) || hasOtherIndexes(it))) {
+        && columns().stream().anyMatch(it -> hasPlaintext(it, tenant) || hasOtherIndexes(it))) {
       keys = tables.awaitKeysOf(table, Route.toTenant(database, tenant));
     }
     List<UnguardedKey> unguarded = new ArrayList<>();

@@ -67,7 +67,7 @@
  * <h2>Unique keys</h2>
  *
  * <p>{@link FirstDeployment} refuses a unique key that would compare ciphertexts. {@link
- * UnguardedKeys} tells a write whether it has to look for a duplicate itself, from the same probes
+ * UnguardedKeys} decides whether a write has to look for a duplicate itself, from the same probes
  * and counts that searches use.
  *
  * <h2>Next columns</h2>
