@@ -12,7 +12,12 @@ import java.util.function.Predicate;
  */
 record IntendedDifference(String reason, Predicate<SeededProject> projects, List<String> lines) {
 
-  static final List<IntendedDifference> ALL = List.of();
+  static final List<IntendedDifference> ALL =
+      List.of(
+          new IntendedDifference(
+              "init writes the store's type into a new profile",
+              project -> project.store() != SeededProject.Store.SEALED,
+              List.of("\\+ property of (prod|staging|worker): latchkey.store.type=vault")));
 
   /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
   static final List<IntendedDifference> OF_GOALS =
