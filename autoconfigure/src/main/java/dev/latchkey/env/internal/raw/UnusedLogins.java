@@ -6,23 +6,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-/** The properties of Spring Boot's logins that have no effect next to a rotating secret. */
+/** The properties of logins that have no effect next to a rotating secret. */
 final class UnusedLogins {
 
   /**
    * For the uniform names of login properties, the prefixes of the clients that replace them. A
-   * secret may lack the username, but a server rejects an empty one.
+   * secret may lack the username, but a server rejects an empty one. Only Redis would log in its
+   * default user.
    */
   private static final Map<Pattern, List<String>> CLIENTS =
       Map.of(
           Pattern.compile("springdatasource(?:hikari)?(?:password|username)"),
           List.of("latchkey.datasource", "latchkey.datasources.datasource"),
           Pattern.compile(
-              "spring(?:data)?(r2dbc|redis|rabbitmq|mail|mongodb)(?:password|username)"),
+              "spring(?:data)?(r2dbc|redis(?=password)|rabbitmq|mail|mongodb)(?:password|username)"),
           List.of("latchkey.$1"),
           Pattern.compile("springsecurityoauth2clientregistration([a-z0-9]+)clientsecret"),
           List.of("latchkey.oauth2.clients.$1"));
@@ -45,6 +48,22 @@ final class UnusedLogins {
   }
 
   private boolean isReplaced(String property) {
+    return isReplacedInBoot(property) || new RotatingPools(layers, pools()).haveLogin(property);
+  }
+
+  private List<String> pools() {
+    Stream<String> named =
+        Binder.get(environment)
+            .bind("latchkey.datasources", Bindable.mapOf(String.class, Object.class))
+            .orElse(Map.of())
+            .keySet()
+            .stream()
+            .filter(bean -> hasSecret("latchkey.datasources." + uniform(bean)));
+    return Stream.concat(named, hasSecret("latchkey.datasource") ? Stream.of("") : Stream.empty())
+        .toList();
+  }
+
+  private boolean isReplacedInBoot(String property) {
     return CLIENTS.entrySet().stream()
         .anyMatch(
             each -> {
@@ -59,7 +78,7 @@ final class UnusedLogins {
     return StringUtils.hasText(secret) && !secret.equals("false");
   }
 
-  private static String uniform(String name) {
+  static String uniform(String name) {
     return PropertyLayers.withoutSeparators(name).toLowerCase(Locale.ROOT);
   }
 }
