@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import dev.latchkey.test.internal.RecordingSecretSource;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,10 +27,12 @@ class FailedStartupLogTests {
 
   private final Logger library = LoggerFactory.getLogger("org.example.Client");
 
+  private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
+  private final List<TurboFilter> filters = List.copyOf(logging.getTurboFilterList());
+
   @AfterEach
   void restoresLogging() {
-    assertThat(((LoggerContext) LoggerFactory.getILoggerFactory()).getTurboFilterList())
-        .noneMatch(each -> each.getClass().getName().startsWith("dev.latchkey"));
+    assertThat(logging.getTurboFilterList()).allMatch(filters::contains);
   }
 
   @Test

@@ -1,7 +1,14 @@
 package dev.latchkey.vault.internal.secret;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.LeaseContract;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
@@ -9,7 +16,13 @@ import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 final class VaultLeaseIntegrationTests extends LeaseContract {
 
@@ -22,6 +35,30 @@ final class VaultLeaseIntegrationTests extends LeaseContract {
   @AfterEach
   void close() {
     connection.close();
+  }
+
+  @Test
+  void renewsTheLeaseOfAPropertyOnceTheDatabaseWorksAgain() {
+    String brief = DatabaseSecrets.mount(server, database).role(Duration.ofSeconds(16), maximum());
+    SecretReference reference = SecretReference.ofPath(brief);
+    renewWith(brief, "SELECT 1 / 0");
+    try (Followers followers = new Followers(Clock.systemUTC());
+        PinnedSecretSource pinned = new PinnedSecretSource(source, followers, Clock.systemUTC())) {
+      SecretValue credentials = pinned.read(brief, null).orElseThrow();
+      Optional<LatchkeyException> refusal =
+          await().until(() -> pinned.refusal(reference), Optional::isPresent);
+      assertThat(refusal.orElseThrow()).hasMessageContainingAll("status 400", "division by zero");
+
+      renewWith(brief, "SELECT 1");
+
+      await().until(() -> pinned.endings().isEmpty());
+      assertThat(isValid(credentials)).isTrue();
+    }
+  }
+
+  private void renewWith(String credentials, String statement) {
+    server.post(
+        credentials.replace("/creds/", "/roles/"), Map.of("renew_statements", List.of(statement)));
   }
 
   @Override
