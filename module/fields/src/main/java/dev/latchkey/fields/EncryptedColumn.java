@@ -126,9 +126,8 @@ public final class EncryptedColumn<T> {
   }
 
   private <I> Reencryption<I> reencrypt(JdbcColumn<I> stored, StoredForm form) {
-    StoredValues values = StoredValues.of(cipher, form);
-    ciphers.uses().count(values.keyset(), cipher.name(), stored.what());
-    return values.in(stored);
+    ciphers.uses().reencrypt(cipher.name());
+    return StoredValues.of(cipher, form).in(stored);
   }
 
   /** The names of the table and column. */

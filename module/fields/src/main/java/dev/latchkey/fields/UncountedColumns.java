@@ -3,11 +3,14 @@ package dev.latchkey.fields;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.fields.internal.value.FieldCipherUses;
+import dev.latchkey.fields.internal.value.StoredValues;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumns;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 
@@ -37,8 +40,15 @@ final class UncountedColumns implements KeyReferences {
 
   @Override
   public long count(KeysetId keyset, long keyId) {
-    List<String> columns = uses.uncounted(keyset.name());
-    if (columns.isEmpty() || hasCounterOfItsOwn(keyset)) {
+    List<RegisteredColumn> counted =
+        beans.getBeanProvider(RegisteredColumns.class).stream()
+            .flatMap(each -> each.columnsOf(keyset.name()).stream())
+            .toList();
+    List<String> columns =
+        uses.withoutAttribute(keyset.name()).stream()
+            .filter(column -> counted.stream().noneMatch(each -> counts(each, column)))
+            .toList();
+    if (columns.isEmpty() || hasCounterOfItsOwn(keyset, counted)) {
       return 0;
     }
     throw new LatchkeyException(
@@ -47,14 +57,22 @@ final class UncountedColumns implements KeyReferences {
             + " not in a table, or may be lost with their key, declare a KeyReferences bean.");
   }
 
+  /** The names of a cipher differ from those of its column after a rename. */
+  private static boolean counts(RegisteredColumn counted, String column) {
+    int dot = column.lastIndexOf('.');
+    return (counted.reencryptor() instanceof StoredValues values
+            && values.cipher().name().equalsIgnoreCase(column))
+        || counted.direct().isNamed(column.substring(0, dot), column.substring(dot + 1));
+  }
+
   /**
-   * Whether the application has its own counter for a keyset. Such a bean may count any column, so
-   * the application is trusted.
+   * Whether the application counts data of a keyset with its own code. Such a bean may count any
+   * column, so the application is trusted.
    */
-  private boolean hasCounterOfItsOwn(KeysetId keyset) {
+  private boolean hasCounterOfItsOwn(KeysetId keyset, List<RegisteredColumn> counted) {
     return EveryBean.of(KeyReferences.class, beans).values().stream()
         .filter(each -> each.covers(keyset) || mayCountAnyKeyset(each))
-        .anyMatch(each -> !uses.explains(each.what()));
+        .anyMatch(each -> counted.stream().noneMatch(it -> it.what().equals(each.what())));
   }
 
   private boolean mayCountAnyKeyset(KeyReferences counter) {

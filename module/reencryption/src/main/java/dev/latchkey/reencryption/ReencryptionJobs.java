@@ -13,6 +13,7 @@ import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumns;
 import dev.latchkey.store.Backend;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import org.springframework.context.SmartLifecycle;
 
 /** Registers the application's data, and follows the re-encryption that is requested for it. */
 final class ReencryptionJobs
-    implements SmartInitializingSingleton, SmartLifecycle, StoredDataCheck {
+    implements SmartInitializingSingleton, SmartLifecycle, StoredDataCheck, RegisteredColumns {
 
   /** How long stopping waits for the current batches. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -51,6 +52,7 @@ final class ReencryptionJobs
   private final List<ReencryptionJob> jobs = new CopyOnWriteArrayList<>();
   private final Map<String, List<Reencryption<?>>> byKeyset = new HashMap<>();
   private final List<Reencryption<?>> registered = new CopyOnWriteArrayList<>();
+  private final List<RegisteredColumn> columns = new CopyOnWriteArrayList<>();
   private volatile boolean running;
 
   /**
@@ -133,6 +135,7 @@ final class ReencryptionJobs
             ReferenceSource.name(data, bean),
             () -> failedIn(data.what()),
             () -> openRunOf(data.what()));
+    column.ifPresent(columns::add);
     rotation.addReferences(
         data.keyset(),
         new ReferenceSource(
@@ -212,6 +215,11 @@ final class ReencryptionJobs
 
   private void askAgainAbout(Set<String> rewritten) {
     rotation.owners().forEach(each -> each.data().ask().againAbout(rewritten));
+  }
+
+  @Override
+  public List<RegisteredColumn> columnsOf(String keyset) {
+    return columns.stream().filter(each -> each.keyset().equals(keyset)).toList();
   }
 
   @Override

@@ -21,7 +21,7 @@ public final class FieldCipherUses {
   private final Consumer<String> onFirstUse;
   private final Map<String, Set<String>> used = new ConcurrentHashMap<>();
   private final Set<List<String>> counted = ConcurrentHashMap.newKeySet();
-  private final Set<String> counters = ConcurrentHashMap.newKeySet();
+  private final Set<String> reencrypted = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates an empty list.
@@ -46,28 +46,24 @@ public final class FieldCipherUses {
     }
   }
 
-  /** Notes a column whose rows are counted. */
+  /** Notes the column of an attribute, whose rows are always counted. */
   public void count(String keyset, String column) {
     counted.add(List.of(keyset, column.toLowerCase(Locale.ROOT)));
   }
 
-  /** Records that a column is counted, with the counter's name for its rows. */
-  public void count(String keyset, String column, String what) {
-    count(keyset, column);
-    counters.add(what);
+  /** Notes a column that has a re-encryption. Its rows are counted only if that is a bean. */
+  public void reencrypt(String column) {
+    reencrypted.add(column.toLowerCase(Locale.ROOT));
   }
 
+  /** Returns whether a column belongs to an attribute, or has a re-encryption. */
   public boolean isCounted(String column) {
-    return counted.stream().anyMatch(each -> each.get(1).equalsIgnoreCase(column));
+    return reencrypted.contains(column.toLowerCase(Locale.ROOT))
+        || counted.stream().anyMatch(each -> each.get(1).equalsIgnoreCase(column));
   }
 
-  /** Whether it is known which column a counter counts. */
-  public boolean explains(String what) {
-    return counters.contains(what);
-  }
-
-  /** The columns of a keyset that are used, but not known to be counted. */
-  public List<String> uncounted(String keyset) {
+  /** Returns the columns of a keyset that are used, and belong to no attribute. */
+  public List<String> withoutAttribute(String keyset) {
     return used.getOrDefault(keyset, Set.of()).stream()
         .filter(column -> !counted.contains(List.of(keyset, column)))
         .sorted()
