@@ -45,7 +45,6 @@ final class ReencryptionWork implements Runnable {
   /** The later parts that the current pass is going to complete. */
   private List<Member<?>> finishing = List.of();
 
-  private final Map<List<Part<?>>, List<String>> triggersByTable = new HashMap<>();
   private long doneBefore;
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates(this::isStopped);
@@ -127,17 +126,17 @@ final class ReencryptionWork implements Runnable {
   }
 
   /**
-   * Returns the triggers that the updates of a part's table fire. Returns null if they are unknown,
-   * which does not interrupt the run.
+   * Returns the triggers that the updates of some parts of a table fire. Returns null if they are
+   * unknown, which does not interrupt the run.
    */
-  private @Nullable List<String> triggers(Part<?> part, SharedRows shared) {
+  private static @Nullable List<String> triggers(List<Part<?>> parts) {
     try {
-      return triggersByTable.computeIfAbsent(
-          shared.inTableOf(part),
-          table -> table.stream().flatMap(it -> it.rows().triggers().stream()).distinct().toList());
+      return parts.stream().flatMap(it -> it.rows().triggers().stream()).distinct().toList();
     } catch (Exception ex) {
       logger.warn(
-          "The triggers of the {} are unknown: {}", part.rows().what(), ex.getClass().getName());
+          "The triggers of the {} are unknown: {}",
+          parts.get(0).rows().what(),
+          ex.getClass().getName());
       return null;
     }
   }
@@ -233,7 +232,7 @@ final class ReencryptionWork implements Runnable {
       holds.require(shared.inTableOf(part));
       shared.inTableOf(part).forEach(each -> gates.require(each.rows(), each.data().decrypts()));
       Member<?> done = finished.remove(part);
-      boolean isComplete = done == null ? run(part, position, shared) : credit(done, shared);
+      boolean isComplete = done == null ? run(part, position, shared) : credit(done);
       if (isComplete) {
         gates.finish(part.rows(), part.data().decrypts());
       }
@@ -265,7 +264,7 @@ final class ReencryptionWork implements Runnable {
     Object after = rows.idAt(position);
     Run<I> run = part.data().start(rows, after);
     run.inJob(writtenEarlier.getOrDefault(part, 0L), /* isLast= */ true);
-    List<String> triggers = triggers(part, shared);
+    List<String> triggers = triggers(shared.inTableOf(part));
     List<Member<I>> members =
         failed.first() == null && rows instanceof Rows.OfColumn<I> column
             ? shared.pass(part, column, run, gates, finished.keySet())
@@ -295,9 +294,9 @@ final class ReencryptionWork implements Runnable {
    * Adds the rows of a finished part only now: an instance that resumes at an earlier position
    * reads them again. What it has written is part of the progress already.
    */
-  private <I> boolean credit(Member<I> done, SharedRows shared) {
+  private <I> boolean credit(Member<I> done) {
     Progress<I> all = done.run.end(true);
-    reporter(done.part, done.rows, done.run, List.of(), triggers(done.part, shared))
+    reporter(done.part, done.rows, done.run, List.of(), triggers(List.of(done.part)))
         .accept(new Progress<>(all.position(), true, all.read(), 0, 0, all.failed(), Map.of()));
     return !stopped;
   }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * Asks the databases what {@link TriggerHolds} has to know. A stopped run is tried again every few
- * heartbeats, so each attempt reads the catalog, but the answers about rows are kept.
+ * heartbeats, so each attempt reads the catalog, but what the rows have shown is kept.
  */
 final class TriggerFacts {
 
@@ -150,7 +150,7 @@ final class TriggerFacts {
     return false;
   }
 
-  /** Forgets the answers about rows. */
+  /** Forgets what the rows have shown. */
   void forget() {
     answers.clear();
   }

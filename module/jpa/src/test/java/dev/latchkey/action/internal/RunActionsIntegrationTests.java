@@ -202,7 +202,7 @@ class RunActionsIntegrationTests {
   void saysThatNoInstanceWorksAndNamesTheSilentWorkerWhenItsReportsHaveEnded() {
     mode = "accept";
     schema.execute(
-        "drop index account_email_index_idx",
+        "drop index one",
         "insert into account select n, n || '@x' from generate_series(1, 1200) n");
     String command = "--latchkey.action=reencrypt --latchkey.keyset=customers";
     serve(
