@@ -243,11 +243,14 @@ class MigrateVariablesIntegrationTests {
   }
 
   @Test
-  void saysThatAProfileOfDevelopmentComparesNothing() throws IOException {
+  void announcesTheComparisonWhateverTheProfileIsCalled() throws IOException {
     add("application.properties", "a.secret=${KEY}");
 
-    assertThat(migrate("test", Map.of("KEY", REAL)).out()).contains("nothing is compared");
-    assertThat(migrate("prod", Map.of("KEY", REAL)).out()).doesNotContain("nothing is compared");
+    for (String profile : List.of("test", "prod")) {
+      assertThat(migrate(profile, Map.of("KEY", REAL)).out())
+          .contains("Comparison: equal")
+          .doesNotContain("nothing is compared");
+    }
   }
 
   @Test

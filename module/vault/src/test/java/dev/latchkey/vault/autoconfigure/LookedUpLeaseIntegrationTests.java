@@ -75,7 +75,7 @@ final class LookedUpLeaseIntegrationTests {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
       run(
               "--latchkey.vault.uri=" + proxy.uri(),
-              "--latchkey.kms.type=memory",
+              "--latchkey.store.vault.transit-mount=" + server.mountTransit(),
               "--latchkey.owner=leased-lookups",
               "--latchkey.keysets.orders.template=AES256_GCM",
               "--app.user=${vault@%s#username}".formatted(path))

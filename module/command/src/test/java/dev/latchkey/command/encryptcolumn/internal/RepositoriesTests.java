@@ -15,8 +15,8 @@ class RepositoriesTests {
     Path classes = Path.of(Club.class.getResource("Club.class").toURI()).getParent();
 
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
-        // the other versions of Member map the same table
-        .filteredOn(each -> !each.name().matches(".+Member.email"))
+        // the other versions of Member and Visit map the same tables
+        .filteredOn(each -> !each.name().matches(".+Member.email|TimedVisit.began"))
         .flatMap(each -> each.refusedMethods())
         .map(each -> each.replace(" will stop working: it", ""))
         .containsExactlyInAnyOrder(

@@ -107,7 +107,7 @@
  *       includes the default target.
  * </ul>
  *
- * <p>With or without tenants, a count that finds no ciphertext of a key fails if a table of the
+ * <p>With or without tenants, a count of zero ciphertexts of a key fails if a table of the
  * same name in another schema has some, or if a route that should hold the same rows has some.
  */
 @NullMarked
