@@ -15,7 +15,6 @@ import dev.latchkey.reencryption.internal.DataSources;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.OtherTenants;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
-import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -277,11 +276,10 @@ final class IndexPair implements ColumnPair, Followed {
 
   /** A run reports hidden rows, but does not look in the schemas of undeclared tenants. */
   private <I> Optional<LatchkeyException> undeclaredTenant(Column<I> direct, KeysetMetadata keys) {
-    boolean followsSchema = SqlName.of(direct.sql().table()).schema(name -> name) == null;
     List<Column<I>> tenants =
         places(IndexPair::failUnlessSlow).stream()
             .map(Column::route)
-            .filter(route -> route.tenant() != null || followsSchema)
+            .filter(route -> route.tenant() != null)
             .map(direct::on)
             .toList();
     return tenants.isEmpty()
