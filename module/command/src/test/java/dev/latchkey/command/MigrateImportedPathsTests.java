@@ -3,6 +3,7 @@ package dev.latchkey.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,41 @@ class MigrateImportedPathsTests {
             "implementation 'org.springframework.cloud:spring-cloud-starter-vault-config'");
 
     assertThat(shop.run("migrate").out()).contains(REFUSAL);
+    assertThat(shop.run("migrate", "--path=kv/shop").out()).contains("imports kv/shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | compose.yaml | vault:\\n  SPRING_CONFIG_IMPORT: "optional:latchkey:secret/shop"
+          false | compose.yaml | - SPRING_CONFIG_IMPORT=vault://
+          false | k8s/shop.yml | - name: SPRING_CONFIG_IMPORT\\n  value: latchkey:secret/shop
+          false | k8s/shop.yml | SPRING_CONFIG_IMPORT_0: latchkey:secret/{{ .Release.Name }}
+          false | Dockerfile   | ENV SPRING_CONFIG_IMPORT latchkey:secret/shop?if-exists
+          false | prod.env     | SPRING_CONFIG_IMPORT=vault://secret/shop
+          true  | compose.yaml | SPRING_CONFIG_IMPORT: configtree:/run/\\nOTHER: vault://secret/shop
+          true  | prod.env     | SPRING_CONFIG_IMPORT=vault://secret/orders
+          """)
+  void seesTheImportsThatADeploymentPassesAsAVariable(boolean moves, String file, String text) {
+    Run run = shop.file(file, text.replace("\\n", "\n")).run("migrate");
+
+    assertThat(run.out().contains("${vault@secret/shop#")).as("%s", run).isEqualTo(moves);
+    assertThat(run.out().contains("--path secret/properties/shop")).isNotEqualTo(moves);
+  }
+
+  @Test
+  void advisesNoImportedPathForTheFileOfAnAnnotation() throws Exception {
+    shop.resource("application.properties", MAIN + "spring.config.import=latchkey:secret/shop")
+        .resource("mail.properties", "mail.password=Zk48qLp2-mail")
+        .file("src/main/java/Mail.java", "@PropertySource(\"classpath:mail.properties\")");
+
+    Run run = shop.run("migrate");
+
+    assertThat(run.out()).contains("mail.password: " + REFUSAL).doesNotContain("secret put");
+    assertThat(new Terminal(Map.of()).type(Terminal.advisedBy(run).get(0)).out())
+        .contains("secret put secret/properties/shop mail.password");
   }
 
   @Test

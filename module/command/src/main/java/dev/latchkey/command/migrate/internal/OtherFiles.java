@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -27,7 +28,7 @@ record OtherFiles(
     ModuleFiles libraries,
     ApplicationModules applications,
     LocalFiles local,
-    String storePath,
+    ImportConflicts imports,
     Advice advice) {
 
   static final String ALLOW_PATHS =
@@ -137,10 +138,14 @@ record OtherFiles(
                 each -> each.setting().name().equals(field) && !each.file().equals(hit.file()));
     String path =
         isShared
-            ? storePath
+            ? imports.path()
                 + "/"
                 + StoreName.of(hit.file().replaceAll("^src/main/resources/|\\.\\w+$", ""))
-            : storePath;
+            : imports.path();
+    Optional<String> obstacle = imports.obstacle(path);
+    if (obstacle.isPresent()) {
+      return hit + ": " + obstacle.get();
+    }
     return "%s: in a file of @PropertySource; run `%s`, and replace the value with ${%s}"
         .formatted(
             hit,

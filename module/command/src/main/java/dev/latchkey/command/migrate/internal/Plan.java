@@ -106,7 +106,8 @@ public final class Plan {
             && settings.stream()
                 .flatMap(each -> ImportLocation.in(each, ""))
                 .allMatch(each -> each.storePath().isEmpty());
-    this.imports = ImportConflicts.of(project, path, settings, cloud, bootstrapsVault, envFile);
+    this.imports =
+        ImportConflicts.of(project, scan, path, settings, cloud, bootstrapsVault, envFile);
     cloud.byHand().forEach(each -> manual.addAll(each.lines().toList()));
     List<TextFile> ofModules = libraries.sources();
     if (jasypt != null) {
@@ -154,7 +155,7 @@ public final class Plan {
     ApplicationModules below =
         ApplicationModules.below(project, scan, application, libraries, markers);
     this.others =
-        new OtherFiles(scan, application, annotated, libraries, below, local, path, advice);
+        new OtherFiles(scan, application, annotated, libraries, below, local, imports, advice);
     manual.addAll(others.manual(advised));
     if (replacesSpringCloudVault && !renamesAddress && deployments.withServer().isEmpty()) {
       manual.add("set latchkey.vault.uri to the address that Spring Cloud Vault has used");
