@@ -86,10 +86,7 @@ final class SecretCommand {
     fields.forEach(field -> values.put(field, typed.next()));
     try (OperatorStore target = open(console, project, chosen, true)) {
       Optional<SecretValue> held = target.secrets().readNewest(reference.path());
-      Map<String, Object> others = held.map(it -> inOtherSpellings(values, it)).orElse(Map.of());
-      if (!others.isEmpty() && ImportedPaths.of(project, List.of()).contains(reference.path())) {
-        values.putAll(others);
-      }
+      held.ifPresent(it -> values.putAll(inOtherSpellings(values, it, reference.path(), project)));
       console.line(
           "%s: %s",
           reference.path(), write(target.secrets(), reference.path(), held, values, replace));
@@ -101,7 +98,7 @@ final class SecretCommand {
 
   /** Returns the new values for those stored fields that an import binds to the same property. */
   private static Map<String, Object> inOtherSpellings(
-      Map<String, Object> values, SecretValue held) {
+      Map<String, ?> values, SecretValue held, String path, Project project) {
     Map<String, Object> others = new TreeMap<>();
     Stream.concat(held.fields().stream(), held.texts().keySet().stream())
         .filter(name -> !values.containsKey(name))
@@ -110,7 +107,9 @@ final class SecretCommand {
                 values.keySet().stream()
                     .filter(field -> property(field).equals(property(name)))
                     .forEach(field -> others.put(name, values.get(field))));
-    return others;
+    return others.isEmpty() || ImportedPaths.of(project, List.of()).contains(path)
+        ? others
+        : Map.of();
   }
 
   /** Spring Boot ignores case, dashes and underscores, and takes brackets for dots. */
@@ -198,6 +197,7 @@ final class SecretCommand {
               to == SecretStore.sealed ? secret.texts() : secret.values();
           Optional<SecretValue> held = target.secrets().readNewest(path);
           console.line("%s: %s", path, write(target.secrets(), path, held, fields, replace));
+          held.ifPresent(it -> warnOfSpellings(console, project, to, path, secret, it));
         } catch (LatchkeyException ex) {
           failed = 1;
           console.line("%s: not copied: %s", path, ex.getMessage() + ". " + ex.action());
@@ -205,6 +205,38 @@ final class SecretCommand {
       }
     }
     return failed;
+  }
+
+  /** A copy skips no field, since a reference finds a field only in its own spelling. */
+  private static void warnOfSpellings(
+      Console console,
+      Project project,
+      SecretStore to,
+      String path,
+      SecretValue copied,
+      SecretValue held) {
+    SecretFields stored = new SecretFields(held.values());
+    inOtherSpellings(copied.texts(), held, path, project)
+        .forEach(
+            (field, value) -> {
+              if (stored.differs(field, value)) {
+                console.note(
+                    "Warning: the application imports %s, where a copied field can hide %s, which has another value. To give both spellings one value, run `%s`."
+                        .formatted(
+                            path,
+                            field,
+                            project
+                                .advice()
+                                .command(
+                                    "secret",
+                                    "put",
+                                    path,
+                                    field,
+                                    "--replace",
+                                    "--store",
+                                    to.name())));
+              }
+            });
   }
 
   private static OperatorStore open(

@@ -133,6 +133,25 @@ class SecretPlaceIntegrationTests {
     assertThat(shop.run(copy).out()).contains("not copied", "another value of " + KEY);
   }
 
+  @Test
+  void copyNamesTheImportedFieldThatAnotherSpellingHides() throws Exception {
+    store(Map.of("payments.apiKey", "old"));
+    configure("VAULT;spring.config.import=latchkey:" + path);
+    put(KEY, "--store=file");
+
+    Run run = shop.run("secret", "copy", path, "--from=file", "--to=vault");
+
+    assertThat(run.err()).contains("can hide payments.apiKey");
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream("old".getBytes(UTF_8)));
+    try {
+      new Terminal(Map.of()).type(Terminal.advisedBy(run).get(0));
+    } finally {
+      System.setIn(before);
+    }
+    assertThat(read("prod")).contains(Map.of(KEY, "old"));
+  }
+
   private void store(Map<String, Object> fields) {
     SERVER.post(path.replaceFirst("/", "/data/"), Map.of("data", fields));
   }
