@@ -151,11 +151,11 @@ public final class AuditCommand implements Callable<Integer> {
                 .formatted(names, project.advice().with("--project", root).command("audit"))));
   }
 
-  /** Keeps a text out of a report that a program reads. */
   private static void save(Path file, String text) throws IOException {
     Changes.allOrNone(changes -> changes.overwrite(file, text));
   }
 
+  /** Keeps a text out of a report that a program reads. */
   private void tell(String text) {
     if (format == Report.TABLE || output != null) {
       console.line("%s", text);
