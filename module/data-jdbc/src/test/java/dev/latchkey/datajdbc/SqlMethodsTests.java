@@ -36,6 +36,14 @@ class SqlMethodsTests {
 
   @Autowired SqlMethods methods;
 
+  public static class Counter {
+    int calls;
+
+    public String next() {
+      return "lk:" + ++calls;
+    }
+  }
+
   interface Payees extends CrudRepository<Supplier, UUID> {
     @Query("select * from #{#tableName} where iban = :iban")
     List<Supplier> find(@Nullable String iban);
@@ -46,6 +54,24 @@ class SqlMethodsTests {
     @Modifying
     @Query("update supplier set iban = :#{#supplier.iban} where id = :#{#supplier.id}")
     int change(Supplier supplier);
+
+    @Modifying
+    @Query("update supplier set iban = :#{#supplier.iban()}")
+    int changeAll(Supplier supplier);
+
+    @Modifying
+    @Query("update supplier set iban = coalesce(nullif(:iban, ''), iban)")
+    int patch(String iban);
+
+    @Modifying
+    @Query("update supplier set iban = iban || '.closed'")
+    int close();
+
+    @Query("select count(*) from supplier where :iban = 'any' or iban = :iban")
+    int filter(String iban);
+
+    @Query("select count(*) from supplier where iban = :#{#counter.next()}")
+    int countNext(Counter counter);
 
     @Modifying
     @Query("delete from supplier where iban in (:ibans)")
@@ -77,6 +103,11 @@ class SqlMethodsTests {
     assertRefused(() -> payees.erase(stored, IBAN), "Supplier.iban", "Payees.erase compares");
     assertRefused(
         () -> payees.change(new Supplier(id, null, IBAN)), "Supplier.iban", "would store");
+    assertRefused(
+        () -> payees.changeAll(new Supplier(id, null, IBAN)), "Supplier.iban", "would store");
+    assertRefused(() -> payees.patch(IBAN), "Supplier.iban", "would store");
+    assertRefused(payees::close, "Supplier.iban", "would store");
+    assertRefused(() -> payees.filter(IBAN), "Supplier.iban", "compares");
     assertRefused(() -> payees.countCards("4111"), "Card.number", "compares");
     assertRefused(() -> payees.countAt("Main Street"), "Address.street", "compares");
 
@@ -92,6 +123,21 @@ class SqlMethodsTests {
     assertThat(payees.countStored(IBAN)).isZero();
     assertThat(payees.change(new Supplier(id, null, stored))).isOne();
     assertThat(payees.erase(stored)).isOne();
+  }
+
+  @Test
+  void runsWithAValueThatTheSqlTakesForNone() {
+    assertThat(payees.filter("any")).isOne();
+    assertThat(payees.patch("")).isOne();
+    assertThat(payees.findById(id)).map(Supplier::iban).contains(IBAN);
+  }
+
+  @Test
+  void leavesAnExpressionWithAnEffectToSpringData() {
+    Counter counter = new Counter();
+
+    assertThat(payees.countNext(counter)).isZero();
+    assertThat(counter.calls).isOne();
   }
 
   @Test

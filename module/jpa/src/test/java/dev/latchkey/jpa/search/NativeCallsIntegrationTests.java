@@ -24,6 +24,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.FilterType;
 import org.springframework.dao.DataAccessException;
+import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
@@ -42,14 +43,19 @@ class NativeCallsIntegrationTests {
           it -> it.findAny(List.of("lk:AQ", ANN)),
           it -> it.findLike(new Client(2, ANN)),
           it -> it.search("ann"),
+          it -> it.filter(ANN),
+          it -> it.findByGetter(new Client(2, ANN)),
+          it -> it.findInEntity(ANN),
           Clients::countAnn,
           it -> it.change(1, "bob@example.org"),
-          it -> it.erase("bob@example.org"));
+          it -> it.erase("bob@example.org"),
+          it -> it.anonymize(1));
 
   private static final List<Function<Clients, Object>> RIGHT =
       List.of(
           it -> it.find(Pageable.unpaged(), null),
           it -> it.search(""),
+          it -> it.filter(""),
           it -> it.findLead(ANN),
           Clients::archive,
           it -> it.erase(null),
@@ -68,6 +74,10 @@ class NativeCallsIntegrationTests {
       this.id = id;
       this.email = email;
     }
+
+    public @Nullable String getEmail() {
+      return email;
+    }
   }
 
   @Transactional
@@ -83,6 +93,19 @@ class NativeCallsIntegrationTests {
 
     @NativeQuery("select id from client where email like %:text%")
     List<Long> search(String text);
+
+    @NativeQuery("select id from client where ?1 = '' or email = ?1")
+    List<Long> filter(String email);
+
+    @NativeQuery("select id from client where email = :#{#client.getEmail().toLowerCase()}")
+    List<Long> findByGetter(Client client);
+
+    @NativeQuery("select id from #{#entityName} where email = ?1")
+    List<Long> findInEntity(String email);
+
+    @Modifying
+    @NativeQuery("update client set email = concat('erased-', id, '@example.org') where id = ?1")
+    int anonymize(long id);
 
     @NativeQuery("select count(*) from client where email = 'ann@example.org'")
     long countAnn();
@@ -111,6 +134,11 @@ class NativeCallsIntegrationTests {
 
     @NativeQuery("select count(*) from client where email = ?1 /* ciphertext */")
     long countStored(String text);
+
+    @NativeQuery(
+        value = "select id from client where email <> ?1 /* ciphertext */",
+        countQuery = "select count(*) from client where email <> ?1")
+    Page<Long> pageStored(String text, Pageable page);
   }
 
   @EnableJpaRepositories(
@@ -150,6 +178,8 @@ class NativeCallsIntegrationTests {
                           assertThat(clients.change(1, stored)).isOne();
                           assertThat(clients.countPlaintext()).isZero();
                           assertThat(clients.countStored(ANN)).isZero();
+                          assertThat(clients.pageStored(ANN, Pageable.ofSize(1)))
+                              .containsExactly(1L);
                           expected.save(new Client(1, ANN));
                           for (Function<Clients, Object> call : RIGHT) {
                             assertThat(call.apply(clients)).isEqualTo(call.apply(expected));

@@ -1,20 +1,30 @@
 package dev.latchkey.fields.internal.mapping;
 
+import dev.latchkey.sql.internal.syntax.GivenValue;
 import dev.latchkey.sql.internal.syntax.Sql;
 import dev.latchkey.sql.internal.syntax.Token;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.data.repository.core.RepositoryMetadata;
 import org.springframework.data.repository.query.DefaultParameters;
 import org.springframework.data.repository.query.Parameter;
 import org.springframework.data.repository.query.ParametersSource;
+import org.springframework.expression.AccessException;
+import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.ExpressionException;
+import org.springframework.expression.MethodExecutor;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.expression.spel.support.DataBindingMethodResolver;
 import org.springframework.expression.spel.support.SimpleEvaluationContext;
+import org.springframework.util.ReflectionUtils;
 
 /** One statement of a repository method, and the values that a call gives to its parameters. */
 final class MethodSql {
@@ -25,6 +35,7 @@ final class MethodSql {
   private static final String NAME_OF_EXPRESSION = "$expression";
 
   private final List<String> expressions = new ArrayList<>();
+  private final Map<String, Set<String>> textsForNone = new ConcurrentHashMap<>();
   private final List<Parameter> parameters;
   private final Sql sql;
   private final List<Integer> placesOfMarks;
@@ -43,8 +54,10 @@ final class MethodSql {
   }
 
   private int add(String expression) {
-    expressions.add(expression);
-    return expressions.size() - 1;
+    if (!expressions.contains(expression)) {
+      expressions.add(expression);
+    }
+    return expressions.indexOf(expression);
   }
 
   /** Returns the statement, which has no tokens if it is not recognized. */
@@ -52,7 +65,10 @@ final class MethodSql {
     return sql;
   }
 
-  /** Returns the value of a parameter or a literal; null if that value is null or unknown. */
+  /**
+   * Returns the value of a parameter or a literal; null if that value is null or unknown, or if the
+   * statement takes it for no value.
+   */
   @Nullable Object valueOf(Token token, @Nullable Object[] arguments) {
     if (token.kind() != Token.Kind.PARAMETER) {
       return isBinary(token)
@@ -60,7 +76,13 @@ final class MethodSql {
           : token.kind() == Token.Kind.LITERAL ? token.name() : token.text();
     }
     Object value = argument(token.text().substring(1), token, arguments);
-    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    Object given = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    return given instanceof String text
+            && textsForNone
+                .computeIfAbsent(token.text(), name -> GivenValue.textsForNone(sql, token))
+                .contains(text)
+        ? null
+        : given;
   }
 
   private static boolean isBinary(Token literal) {
@@ -83,9 +105,12 @@ final class MethodSql {
     return null;
   }
 
-  /** Reads only properties of the arguments, since Spring Data evaluates the expression again. */
+  /** Only reads from the arguments, since Spring Data evaluates the expression again. */
   private @Nullable Object evaluate(String expression, @Nullable Object[] arguments) {
-    SimpleEvaluationContext context = SimpleEvaluationContext.forReadOnlyDataBinding().build();
+    SimpleEvaluationContext context =
+        SimpleEvaluationContext.forReadOnlyDataBinding()
+            .withMethodResolvers(MethodSql::reader)
+            .build();
     parameters.forEach(
         each ->
             each.getName()
@@ -95,5 +120,20 @@ final class MethodSql {
     } catch (ExpressionException ex) {
       return null;
     }
+  }
+
+  /** Finds a getter, a record's component, or a method of a text, since these have no effect. */
+  private static @Nullable MethodExecutor reader(
+      EvaluationContext context, Object target, String name, List<TypeDescriptor> arguments)
+      throws AccessException {
+    boolean isGetter =
+        arguments.isEmpty()
+            && (name.matches("get(?!And)\\p{Lu}.*|name|toString")
+                || (target instanceof Record
+                    && ReflectionUtils.findField(target.getClass(), name) != null));
+    return isGetter || target instanceof String
+        ? DataBindingMethodResolver.forInstanceMethodInvocation()
+            .resolve(context, target, name, arguments)
+        : null;
   }
 }

@@ -89,9 +89,9 @@ public final class SqlGuard implements MethodInterceptor {
       Supplier<List<Column>> columns) {
     Map<Method, Supplier<List<Check>>> checks = new HashMap<>();
     for (Method method : repository.getQueryMethods()) {
-      List<String> statements =
-          sql.apply(method).stream().filter(it -> !it.contains(MethodUses.DELIBERATE)).toList();
-      if (!statements.isEmpty()) {
+      List<String> statements = sql.apply(method);
+      if (!statements.isEmpty()
+          && statements.stream().noneMatch(it -> it.contains(MethodUses.DELIBERATE))) {
         checks.put(
             method,
             SingletonSupplier.of(

@@ -183,7 +183,11 @@ public final class RepositoryMethods
   private static List<String> sql(Method method, Class<?> entity) {
     Query query = AnnotatedElementUtils.findMergedAnnotation(method, Query.class);
     if (query != null && !query.value().isEmpty()) {
-      return query.nativeQuery() ? List.of(query.value(), query.countQuery()) : List.of();
+      return query.nativeQuery()
+          ? Stream.of(query.value(), query.countQuery())
+              .map(each -> each.replace("#{#entityName}", entityName(entity)))
+              .toList()
+          : List.of();
     }
     String name =
         query == null || query.name().isEmpty()
@@ -193,6 +197,11 @@ public final class RepositoryMethods
         .filter(each -> each.name().equals(name))
         .map(NamedNativeQuery::query)
         .toList();
+  }
+
+  private static String entityName(Class<?> type) {
+    Entity entity = AnnotatedElementUtils.findMergedAnnotation(type, Entity.class);
+    return entity == null || entity.name().isEmpty() ? type.getSimpleName() : entity.name();
   }
 
   /**

@@ -2,18 +2,22 @@ package dev.latchkey.sql.internal.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A value from outside of the database that a statement compares with a column, or assigns to it.
  *
- * @param parts the parameters and literals of the value; there are several if it is concatenated
+ * @param parts the parameters and literals of the value; there are several if it is concatenated,
+ *     and the value can then have further parts, such as a column
  */
 public record GivenValue(Purpose purpose, List<Token> parts) {
 
   private static final String[] COMPARISONS = {
-    "=", "<>", "!=", "<", "<=", ">", ">=", "<=>", "in", "between", "from"
+    "=", "<>", "!=", "<", "<=", ">", ">=", "<=>", "in", "between"
   };
 
   private static final String[] PATTERNS = {"like", "ilike", "regexp", "rlike", "~", "~*", "!~"};
@@ -22,6 +26,8 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
   private static final String[] TEXT_FUNCTIONS = {
     "lower", "upper", "lcase", "ucase", "trim", "btrim", "ltrim", "rtrim", "unaccent"
   };
+
+  private static final String[] FALLBACKS = {"coalesce", "ifnull", "nvl"};
 
   /** What a statement does with a value. */
   public enum Purpose {
@@ -39,16 +45,49 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
       return alternatives.stream().flatMap(each -> in(each, purpose).stream()).toList();
     }
     List<Token> parts = parts(value);
-    return parts.stream().allMatch(GivenValue::isGiven)
-        ? List.of(new GivenValue(purpose, parts))
-        : List.of();
+    List<Token> given = parts.stream().filter(GivenValue::isGiven).toList();
+    boolean addsText =
+        given.stream().anyMatch(it -> it.kind() == Token.Kind.LITERAL && !it.name().isEmpty());
+    return given.equals(parts) || addsText ? List.of(new GivenValue(purpose, given)) : List.of();
+  }
+
+  /**
+   * Returns the texts that a statement tests a parameter for. They stand for no value, as in {@code
+   * :email = '' or email = :email} and in {@code nullif(:email, '')}.
+   */
+  public static Set<String> textsForNone(Sql statement, Token parameter) {
+    return statement
+        .sequences()
+        .flatMap(GivenValue::equations)
+        .filter(it -> !parameter.is("?") && reads(it.get(0), name -> name.is(parameter.text())))
+        .map(it -> it.get(1).at(0))
+        .filter(it -> it.kind() == Token.Kind.LITERAL)
+        .map(Token::name)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns the pairs of operands that a sequence tests for equality. */
+  private static Stream<List<Sql>> equations(Sql sql) {
+    return IntStream.range(0, sql.size())
+        .mapToObj(
+            i -> {
+              if (sql.at(i).is("=", "<>", "!=")) {
+                int start = sql.at(i - 1).isGroup() ? i - 2 : i - 1;
+                return List.of(sql.before(i).from(Math.max(0, start)), sql.from(i + 1));
+              }
+              return sql.at(i).is("nullif") ? sql.inside(i + 1).split(",") : List.<Sql>of();
+            })
+        .filter(it -> it.size() == 2);
   }
 
   /**
    * Returns the values that one comparison, such as {@code a.email in (?, ?)}, has for a column.
    */
   static List<GivenValue> comparedIn(Sql comparison, Predicate<Token> isColumn) {
-    int at = Math.min(comparison.indexOf(COMPARISONS), comparison.indexOf(PATTERNS));
+    int at =
+        comparison.indexes(i -> isOperator(comparison, i)).stream()
+            .findFirst()
+            .orElse(comparison.size());
     int end = at;
     while (comparison.at(end - 1).is("not", "is", "distinct")) {
       end--;
@@ -67,16 +106,26 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
     return values;
   }
 
+  private static boolean isOperator(Sql sql, int index) {
+    Token word = sql.at(index);
+    return word.is(COMPARISONS)
+        || word.is(PATTERNS)
+        || (word.is("from") && sql.at(index - 1).is("distinct"));
+  }
+
   /** Returns whether an expression is the column, perhaps in another case or with a fallback. */
   private static boolean reads(Sql expression, Predicate<Token> isColumn) {
     Sql value = withoutTextFunctions(expression);
-    return value.isCallOf("coalesce", "ifnull", "nvl")
+    return value.isCallOf(FALLBACKS)
         ? reads(value.inside(1).split(",").get(0), isColumn)
         : isColumn.test(value.only());
   }
 
   private static Sql withoutTextFunctions(Sql expression) {
     Sql value = expression.from(expression.at(0).is("binary") ? 1 : 0).withoutCasts();
+    if (value.isCallOf("nullif") && value.inside(1).last().kind() == Token.Kind.LITERAL) {
+      return withoutTextFunctions(value.inside(1).split(",").get(0));
+    }
     return value.isCallOf(TEXT_FUNCTIONS) ? withoutTextFunctions(value.inside(1)) : value;
   }
 
@@ -85,7 +134,9 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
     if (value.isQuery()) {
       return List.of();
     }
-    if (value.isCallOf("coalesce", "ifnull", "nvl", "any", "all")) {
+    if (value.isCallOf(FALLBACKS)
+        || value.isCallOf("any", "all")
+        || (value.at(0).is("array") && value.size() == 2 && !value.inside(1).isQuery())) {
       return value.inside(1).split(",");
     }
     if (value.at(0).is("case") && value.last().is("end")) {
@@ -104,7 +155,14 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
   /** Spring Data accepts a percent sign without quotes around a parameter. */
   private static List<Token> parts(Sql expression) {
     Sql value = withoutTextFunctions(expression);
-    List<Sql> parts = value.isCallOf("concat") ? value.inside(1).split(",") : value.split("||");
+    if (value.isQuery()) {
+      return List.of(Token.END);
+    }
+    if (value.isCallOf(FALLBACKS) && value.inside(1).last().is("''")) {
+      return parts(value.inside(1).before(value.inside(1).size() - 2));
+    }
+    List<Sql> parts =
+        value.isCallOf("concat") ? value.inside(1).split(",") : value.split("||", "+");
     if (parts.size() > 1) {
       return parts.stream().flatMap(each -> parts(each).stream()).toList();
     }

@@ -28,6 +28,12 @@ class GivenValuesTests {
     select * from customer where email like %:a% escape '!'                          => MATCHED :a
     select * from customer where email ilike '%' || :a                               => MATCHED '%' :a
     select * from customer where upper(email) like upper(concat(?1, '%'))            => MATCHED ?1 '%'
+    select * from customer where email like '%' + :a + '%'                           => MATCHED '%' :a '%'
+    select * from customer where email like concat('%', coalesce(:a, ''), '%')       => MATCHED '%' :a '%'
+    select * from customer where email = any(array[:a])                              => COMPARED :a
+    update customer set email = coalesce(nullif(:a, ''), email)                      => ASSIGNED :a
+    update customer set email = concat('erased-', id, :a)                            => ASSIGNED 'erased-' :a
+    update customer set email = email || '.old'                                      => ASSIGNED '.old'
     select * from orders o join customer c on c.id = o.c and c.email = ?             => COMPARED ?
     select * from orders o, customer where email = ?                                 => COMPARED ?
     select exists(select 1 from customer where email = ?1)                           => COMPARED ?1
@@ -86,6 +92,8 @@ class GivenValuesTests {
         "update lead set email = :a from customer c where c.id = lead.c",
         "update lead l join customer c on c.id = l.c set l.email = :a",
         "delete from lead where email = :a and c in (select id from customer)",
+        "select substring(email from 4), trim(' ' from email) from customer",
+        "update customer set email = concat('', :a, email)",
         "call erase(:a)",
         "with",
         "update",
