@@ -457,7 +457,7 @@ public final class Project {
                 new LatchkeyException(
                     "There is no store for secrets with "
                         + new Selection(List.of(environment.getActiveProfiles()), platform),
-                    "Nothing was written. Set latchkey.vault.uri or latchkey.sealed-file, or"
+                    "Set latchkey.vault.uri or latchkey.sealed-file, or"
                         + " name another profile with --profiles. To use the embedded store of this"
                         + " machine, which no server reads, add --store file."));
   }
