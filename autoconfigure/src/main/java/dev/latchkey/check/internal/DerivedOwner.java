@@ -92,6 +92,8 @@ public record DerivedOwner(String name, ConfigurableEnvironment environment) {
       throw renamed(
           "Keyset %s is not created without latchkey.owner: the store cannot be searched for an earlier owner"
               .formatted(keyset),
+          "If the application or one of its workers already has keysets, keep them. Add this line, with the\n"
+              + "spring.application.name that created them, even if that name is still '%s'".formatted(name),
           List.of("OLD-NAME"));
     }
     List<String> others = owners.get().stream().filter(it -> !it.equals(name)).sorted().toList();
@@ -99,16 +101,23 @@ public record DerivedOwner(String name, ConfigurableEnvironment environment) {
       throw renamed(
           "Keyset %s would get new keys for the owner '%s', but the store has its keys for '%s'"
               .formatted(keyset, name, String.join("', '", others)),
+          "If the application has run %s, keep its keys with %s"
+              .formatted(
+                  others.contains(UnnamedApplication.OWNER)
+                      ? "without a spring.application.name, or with another one"
+                      : "with another spring.application.name",
+                  others.size() == 1 ? "this line" : "one of these lines"),
           others);
     }
   }
 
-  private LatchkeyException renamed(String finding, List<String> earlier) {
+  /** A new owner in the main file would silently give the other environments new keys too. */
+  private LatchkeyException renamed(String finding, String howToKeep, List<String> earlier) {
     Optional<String> profile = environmentProfile();
     return new LatchkeyException(
         finding,
         """
-        If the application has run %s, keep its keys with %s:
+        %s:
 
         %s
 
@@ -119,12 +128,9 @@ public record DerivedOwner(String name, ConfigurableEnvironment environment) {
         No keyset was created. A policy in Vault names the owner, so print the policy again if the owner changes.\
         """
             .formatted(
-                earlier.contains(UnnamedApplication.OWNER)
-                    ? "without a spring.application.name, or with another one"
-                    : "with another spring.application.name",
-                earlier.size() == 1 ? "this line" : "one of these lines",
+                howToKeep,
                 earlier.stream().map(it -> "    latchkey.owner=" + it).collect(joining("\n")),
-                profile.map(DerivedOwner::fileOf).orElse("application.properties"),
+                fileOf(profile.orElse("default")),
                 profile.map(this::forProfile).orElse(name)));
   }
 

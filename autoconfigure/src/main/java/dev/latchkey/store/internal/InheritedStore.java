@@ -52,7 +52,7 @@ public final class InheritedStore {
           "file",
           VAULT,
           "vault",
-          "If this environment already has keys in the embedded store, set latchkey.store.type=file there instead, and move them as Latchkey's docs/stores/moving.md describes.",
+          "If this environment already has keys in the embedded store, or reads only its secrets from Vault, set latchkey.store.type=file there instead. Latchkey's docs/stores/moving.md describes how to move keys.",
           environment);
     }
   }

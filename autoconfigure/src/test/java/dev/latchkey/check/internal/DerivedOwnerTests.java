@@ -11,6 +11,7 @@ import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,23 @@ class DerivedOwnerTests {
     ProcessPurpose.set(Purpose.ACTION, environment);
 
     accepts("vault", OWNED);
+  }
+
+  @Test
+  void keepsAWorkerFromReplacingTheOwnerOfItsApplication() {
+    environment.setActiveProfiles("prod", "worker");
+
+    assertThatThrownBy(
+            () -> new DerivedOwner("shop", environment).requireOnlyOwner("jobs", Optional.empty()))
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex ->
+                assertThat(ex.action())
+                    .containsSubsequence(
+                        "already has keysets",
+                        "even if that name is still 'shop'",
+                        "If this is a new application",
+                        "    latchkey.owner=shop-prod\n"));
   }
 
   private void accepts(String store, List<KeysetId> owned) {

@@ -73,7 +73,11 @@ class InheritedStoreTests {
     assertThatThrownBy(() -> InheritedStore.refuseEmbedded(environment))
         .isInstanceOfSatisfying(
             LatchkeyException.class,
-            ex -> assertThat(ex.action()).contains("    latchkey.store.type=vault"));
+            ex ->
+                assertThat(ex.action())
+                    .contains(
+                        "    latchkey.store.type=vault",
+                        "only its secrets from Vault, set latchkey.store.type=file"));
   }
 
   @ParameterizedTest

@@ -76,6 +76,7 @@ final class EmbeddedStoreDefault {
 
         In a container, mount its key too, or the keysets are lost with the container:
             latchkey.store.file.key=/run/secrets/latchkey/key
+        On a server, a new store also needs an absolute latchkey.store.file.directory.
         On your own machine, latchkey.store.type=file uses the directory .latchkey.\
         """
         .formatted(lines);
