@@ -9,7 +9,6 @@ import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.internal.DatabaseConnection;
 import dev.latchkey.store.internal.disk.BuildDirectory;
 import java.time.Duration;
 import java.util.List;
@@ -63,8 +62,10 @@ public record NewKeysets(
     }
   }
 
+  /** A test without Spring's test framework may throw its store away, even a server. */
   private void requireLastingKms(KeysetId keyset) {
-    if (EffectiveProperty.text(KMS, environment).equalsIgnoreCase("memory") && !mayBeFixture()) {
+    if (EffectiveProperty.text(KMS, environment).equalsIgnoreCase("memory")
+        && !BuildDirectory.hasTestsOfThisProcess()) {
       throw new LatchkeyException(
           "Keyset %s could not be opened after a restart: its store lasts, but latchkey.kms.type is memory"
               .formatted(keyset.name()),
@@ -72,15 +73,6 @@ public record NewKeysets(
               + ", or name a KMS that lasts, such as transit or master-key. For keys that may be lost"
               + " at each restart, also set latchkey.store.type=memory. No keyset was created.");
     }
-  }
-
-  /** A test without Spring's test framework may have its own store, or a database in its JVM. */
-  private boolean mayBeFixture() {
-    boolean isKnownToLast =
-        Set.of("file", "vault").contains(backend.type())
-            || backend.connections().all().stream()
-                .anyMatch(it -> it instanceof DatabaseConnection database && database.isServer());
-    return !isKnownToLast && BuildDirectory.hasTestsOfThisProcess();
   }
 
   /** An owner that has a keyset was not renamed, and may add further ones. */

@@ -119,9 +119,14 @@ final class FileStoreProvider implements StoreProvider {
   /** Empty if the store does not have to last. */
   private Optional<Disks> disks(StoreContext context) {
     return context.readOnly()
+            || isDevelopment(context)
             || EmbeddedStoreGuard.isThrowaway(directory(context), context.environment())
         ? Optional.empty()
         : Disks.ofDeployment(context.environment(), host.variables());
+  }
+
+  private boolean isDevelopment(StoreContext context) {
+    return Development.isActive(context.environment(), host.variables(), runsInProject);
   }
 
   private static Path directory(StoreContext context) {
@@ -139,8 +144,7 @@ final class FileStoreProvider implements StoreProvider {
     if (ProcessPurpose.in(context.environment()) != Purpose.SERVICE) {
       return openForAction(directory.used(), properties.keyPath(), context);
     }
-    boolean isDevelopment =
-        Development.isActive(context.environment(), host.variables(), runsInProject);
+    boolean isDevelopment = isDevelopment(context);
     if (!isDevelopment && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
       requireSafe(
           new NewStore(directory.used(), properties.keyPath(), host, context.environment()),

@@ -93,6 +93,28 @@ class DeployedStoreIntegrationTests {
   }
 
   @Test
+  void letsADeveloperInAContainerTryThePackageOfTheProject() throws Exception {
+    classes = "shop/target/shop";
+    Path project = Files.createFile(Files.createDirectory(root.resolve("shop")).resolve("pom.xml"));
+    String dev = "--spring.profiles.active=dev";
+
+    assertThat(deploy("container", 0, FILE, dev))
+        .contains("Created an embedded store")
+        .doesNotContain("DO NOT RESTART");
+
+    Files.delete(project); // a server that is called dev
+    assertThat(deploy("container", 0, FILE, dev)).contains("DO NOT RESTART");
+  }
+
+  @Test
+  void createsNoKeysetThatOnlyAKeyInMemoryWouldOpen() throws Exception {
+    assertThat(deploy("DEVCONTAINER", 1, FILE, "--latchkey.kms.type=memory"))
+        .contains("could not be opened after a restart", "Remove latchkey.kms.type=memory");
+
+    assertThat(deploy("DEVCONTAINER", 0, FILE)).contains("Keyset orders: loaded from the store");
+  }
+
+  @Test
   @Tag("thorough")
   void advisesTheMasterKeyOnHeroku() throws Exception {
     assertThat(deploy("DYNO", 1)).contains("kms.type=master-key").doesNotContain("store.type=file");

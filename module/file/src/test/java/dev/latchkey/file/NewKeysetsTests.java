@@ -51,7 +51,7 @@ class NewKeysetsTests {
 
   @ParameterizedTest
   @CsvSource({
-    "'',            application.properties,           billing",
+    "'',            application-default.properties,   billing",
     "'local,prod',  application-prod.properties,      billing-prod",
     "'worker,prod', application-prod.properties,      billing-prod",
     "'local,eu.live', application-eu.live.properties, billing-eu-live",
@@ -104,14 +104,8 @@ class NewKeysetsTests {
   }
 
   @Test
-  void createsNoKeysetThatOnlyAKeyInMemoryWouldOpen() {
-    ApplicationContextRunner forgetful =
-        named("shop").withPropertyValues("latchkey.kms.type=memory");
-
-    assertThat(refusal(forgetful)).hasMessageContaining("could not be opened after a restart");
-
-    assertThat(encrypt(named("shop"))).isNotEmpty();
-    assertThat(encrypt(asTest(forgetful.withPropertyValues("latchkey.owner=test")))).isNotEmpty();
+  void letsAPlainTestUseAKeyInMemory() {
+    assertThat(encrypt(named("shop").withPropertyValues("latchkey.kms.type=memory"))).isNotEmpty();
   }
 
   private ApplicationContextRunner named(String name) {

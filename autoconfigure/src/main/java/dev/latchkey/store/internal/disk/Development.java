@@ -36,7 +36,12 @@ public final class Development {
     return usesEmbeddedStore(environment)
         && isPossible(environment)
         && !Containers.isHosted(variables)
-        && runsInProject.getAsBoolean();
+        && (runsInProject.getAsBoolean() || isTrial(environment));
+  }
+
+  /** A developer who works in a container tries the project's jar with a developer's profile. */
+  private static boolean isTrial(Environment environment) {
+    return isSelected(environment) && BuildDirectory.hasPackageOfThisProcess(Path.of(""));
   }
 
   /** Returns whether this process is development, or a Spring test with any store. */
