@@ -378,7 +378,7 @@ class BadInputIntegrationTests {
             path "{transit}/decrypt/latchkey.shop.orders" { capabilities = ["update"] }
             path "{kv}/data/latchkey/shop/receipts" { capabilities = ["read"] }
             """,
-            List.of(),
+            List.of("latchkey.owner=shop"),
             "The Transit key {transit}/latchkey.shop.orders does not exist in Vault at {uri}, and"
                 + " the application may not create it",
             "Create it as an operator:\n  vault write -f {transit}/keys/latchkey.shop.orders"),
