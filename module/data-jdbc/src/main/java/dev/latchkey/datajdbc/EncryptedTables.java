@@ -127,7 +127,8 @@ final class EncryptedTables {
         RowIdentity.of(attributes).stream().map(this::sql).distinct().toList(),
         Map.of(),
         null,
-        AttributeColumn.Mapping.PLAIN);
+        AttributeColumn.Mapping.PLAIN,
+        /* decimal= */ null);
   }
 
   private String sql(SqlIdentifier name) {

@@ -136,7 +136,8 @@ final class MappedTables {
             isWritten,
             GeneratedColumns.plaintextBytes(attribute),
             attribute.limits().hasLength() ? GeneratedColumns.plaintextBytes(attribute) : 0,
-            attribute.columnType().wasLargeObject()));
+            attribute.columnType().wasLargeObject()),
+        attribute.limits().digits(attribute.returnedClass()));
   }
 
   private AttributeColumn.Row row(Column column, Column ofAttribute) {

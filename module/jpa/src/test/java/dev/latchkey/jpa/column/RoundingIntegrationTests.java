@@ -1,9 +1,12 @@
 package dev.latchkey.jpa.column;
 
+import static dev.latchkey.jpa.Application.follow;
+import static dev.latchkey.jpa.Application.refusal;
 import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
@@ -18,6 +21,9 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.List;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,5 +112,69 @@ class RoundingIntegrationTests {
         .containsOnlyOnce(
             "amount was saved with fewer digits than it had, because its mapping declares scale = 2")
         .doesNotContain("padded was saved", "1.2345");
+  }
+
+  @Entity(name = "rate")
+  static class StaleRate {
+    @Id Long id;
+
+    @Encrypted("customers")
+    @Column(precision = 12, scale = 2)
+    BigDecimal interest;
+
+    @Encrypted("customers")
+    Double factor;
+
+    @Encrypted("customers")
+    LocalDateTime agreed;
+  }
+
+  @Entity(name = "rate")
+  static class Rate {
+    @Id Long id = 1L;
+
+    @Encrypted("customers")
+    @Column(precision = 12, scale = 4)
+    BigDecimal interest = new BigDecimal("0.04251");
+
+    @Encrypted("customers")
+    @Column(precision = 7, scale = 2)
+    @JdbcTypeCode(SqlTypes.NUMERIC)
+    Double factor = 1.239;
+
+    @Encrypted("customers")
+    @Column(secondPrecision = 3)
+    LocalDateTime agreed = LocalDateTime.parse("2026-05-04T10:00:00.1231");
+  }
+
+  @Test
+  void namesTheDigitsThatTheStatementsOfStartupWouldErase() {
+    Schema schema =
+        Database.POSTGRESQL
+            .create()
+            .execute(
+                "create table rate (id bigint primary key, interest numeric(12,4),"
+                    + " factor numeric(7,2), agreed timestamp(3))");
+
+    assertThat(refusal(version(schema, keys, StaleRate.class)))
+        .hasMessageContainingAll(
+            "Before step 1: column rate.interest has the scale 4",
+            "@Column(precision = 12, scale = 4)",
+            "@Column(precision = 7, scale = 2) and @JdbcTypeCode(SqlTypes.NUMERIC)",
+            "@Column(secondPrecision = 3)");
+
+    LatchkeyException corrected = refusal(version(schema, keys, Rate.class));
+    assertThat(corrected).hasMessageNotContaining("Before step");
+    follow(corrected, schema);
+    run(
+        version(schema, keys, Rate.class),
+        application -> {
+          application.save(new Rate());
+
+          assertThat(application.find(Rate.class, 1L))
+              .extracting("interest", "factor", "agreed")
+              .map(String::valueOf)
+              .containsExactly("0.0425", "1.24", "2026-05-04T10:00:00.123");
+        });
   }
 }

@@ -16,20 +16,19 @@ final class DeclaredDigits {
   /** Returns null if the application does not round values of the field's type. */
   static @Nullable Decimal of(Field field) {
     Annotations annotations = field.annotations();
-    String type = field.type();
-    if (type.equals("java.math.BigDecimal")) {
-      return number(annotations);
+    Kind kind =
+        Kind.of(
+            field.type(),
+            annotations.value("JdbcTypeCode", "value") instanceof Integer code
+                && (code == Types.NUMERIC || code == Types.DECIMAL));
+    if (kind == null) {
+      return null;
     }
-    if (type.matches("double|float|java\\.lang\\.(Double|Float)")) {
-      return annotations.value("JdbcTypeCode", "value") instanceof Integer code
-              && (code == Types.NUMERIC || code == Types.DECIMAL)
-          ? number(annotations)
-          : new Decimal(Kind.FLOATING_POINT, null, "Column");
-    }
-    if (type.matches("java\\.time\\.(\\w*Time|Instant)|java\\.sql\\.Timestamp")) {
-      return time(Kind.TIME, annotations);
-    }
-    return type.equals("java.util.Date") ? time(Kind.DATE, annotations) : null;
+    return switch (kind) {
+      case DECIMAL -> number(annotations);
+      case FLOATING_POINT -> new Decimal(kind, null, "Column");
+      case TIME, DATE -> time(kind, annotations);
+    };
   }
 
   /** As at startup, a constraint of Bean Validation replaces what {@code @Column} says. */

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param id columns that identify a row
  * @param rows the column of each attribute to which ciphertexts are bound
  * @param index the blind index, if there is one
+ * @param decimal null unless the attribute is known to be a decimal number or a time
  */
 public record AttributeColumn(
     DeclaredEncryption declared,
@@ -49,7 +50,8 @@ public record AttributeColumn(
     List<String> id,
     Map<String, Row> rows,
     @Nullable Index index,
-    Mapping mapping) {
+    Mapping mapping,
+    AttributeDescription.@Nullable Decimal decimal) {
 
   /** A column that identifies the row. Its values in the database may look different. */
   public record Row(String name, Reader reader) {}

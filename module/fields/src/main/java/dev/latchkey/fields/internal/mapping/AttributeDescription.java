@@ -100,6 +100,25 @@ public record AttributeDescription(
       /** A {@code java.util.Date}, which has milliseconds. */
       DATE;
 
+      /**
+       * Returns the kind of a Java type, or null if its values are never rounded.
+       *
+       * @param isDecimalInSql whether the mapping names a decimal type for the column
+       */
+      public static @Nullable Kind of(String type, boolean isDecimalInSql) {
+        if (type.matches("double|float|java\\.lang\\.(Double|Float)")) {
+          return isDecimalInSql ? DECIMAL : FLOATING_POINT;
+        }
+        if (type.matches("java\\.time\\.(\\w*Time|Instant)|java\\.sql\\.Timestamp")) {
+          return TIME;
+        }
+        return switch (type) {
+          case "java.math.BigDecimal" -> DECIMAL;
+          case "java.util.Date" -> DATE;
+          default -> null;
+        };
+      }
+
       public boolean isTime() {
         return this == TIME || this == DATE;
       }

@@ -66,7 +66,8 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
                         row.column(),
                         (result, position) -> result.getObject(position, row.type()))),
             null,
-            attribute.storage().mapping()));
+            attribute.storage().mapping(),
+            attribute.storage().decimal()));
   }
 
   /**

@@ -81,7 +81,7 @@ public record ColumnNeeds(
                 index.statesNormalization(),
                 index.isOfText(),
                 index.uniqueKeys()),
-        null);
+        column.decimal());
   }
 
   /** The next column of its blind index; null if there is none. */

@@ -1,5 +1,7 @@
 package dev.latchkey.jpa.column.internal;
 
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Decimal;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Decimal.Kind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Objects;
@@ -72,6 +74,28 @@ public final class DeclaredLimits {
                 each ->
                     AnnotationUtils.getValue(each, "max") instanceof Integer max
                         && max == Length.DEFAULT);
+  }
+
+  /** Returns how values of a type are rounded, or null if no mapping can round them. */
+  public @Nullable Decimal digits(Class<?> type) {
+    Kind kind = Kind.of(type.getName(), rounding.roundsFloats());
+    if (kind == null) {
+      return null;
+    }
+    return switch (kind) {
+      case DECIMAL -> declaredBy(kind, rounding.scale(), "Digits");
+      case FLOATING_POINT -> new Decimal(kind, null, "Column");
+      case TIME, DATE -> declaredBy(kind, rounding.secondDigits(), "FractionalSeconds");
+    };
+  }
+
+  /** Names an annotation that replaces what {@code @Column} says, if the attribute has it. */
+  private Decimal declaredBy(Kind kind, @Nullable Integer digits, String annotation) {
+    boolean replaces =
+        digits != null
+            && member.getDirectAnnotationUsages().stream()
+                .anyMatch(each -> each.annotationType().getSimpleName().equals(annotation));
+    return new Decimal(kind, digits, replaces ? annotation : "Column");
   }
 
   /** Notes a value that was read from the column, and returns it. */
