@@ -3,6 +3,8 @@ package dev.latchkey.reencryption;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.TriggerFacts.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
+import dev.latchkey.sql.internal.dialect.RowErrors;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,13 +72,7 @@ final class TriggerHolds implements RunHolds {
 
   @Override
   public void require(List<Part<?>> table) {
-    List<Undecided> holding;
-    try {
-      holding = judge(table);
-    } catch (UnseenTriggers ex) {
-      return;
-    }
-    if (!holding.isEmpty()) {
+    if (!judge(table).isEmpty()) {
       throw refusal();
     }
   }
@@ -104,11 +100,15 @@ final class TriggerHolds implements RunHolds {
     return fired;
   }
 
+  /** A catalog that the database refuses to show stops no run. An outage says nothing about it. */
   private List<Undecided> undecided(Part<?> part) {
     try {
       return facts.undecided(part);
-    } catch (RuntimeException ex) {
-      throw new UnseenTriggers(ex);
+    } catch (LatchkeyException ex) {
+      if (!(ex.getCause() instanceof SQLException) || RowErrors.isOutage(ex)) {
+        throw ex;
+      }
+      return List.of();
     }
   }
 
@@ -133,15 +133,5 @@ final class TriggerHolds implements RunHolds {
   private LatchkeyException refusal() {
     return new LatchkeyException(
         facts.allowed().objection(objections()), "Take one of these two ways.");
-  }
-
-  /** The catalog cannot be read. A trigger that Latchkey cannot see stops no run. */
-  private static final class UnseenTriggers extends RuntimeException {
-
-    private static final long serialVersionUID = 1;
-
-    UnseenTriggers(RuntimeException cause) {
-      super(cause);
-    }
   }
 }

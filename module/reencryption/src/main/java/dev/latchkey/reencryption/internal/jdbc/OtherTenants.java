@@ -8,14 +8,13 @@ import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.Relation;
 import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -145,7 +144,7 @@ public final class OtherTenants {
     try {
       return ofKey.applyAsLong(other) > 0;
     } catch (LatchkeyException ex) {
-      if (isOutage(ex)) {
+      if (RowErrors.isOutage(ex)) {
         throw ex;
       }
       return false;
@@ -160,17 +159,8 @@ public final class OtherTenants {
     try {
       return column.route().read(each -> column.entry(each).origin() != null);
     } catch (SQLException | RuntimeException ex) {
-      return isOutage(ex);
+      return RowErrors.isOutage(ex);
     }
-  }
-
-  private static boolean isOutage(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .anyMatch(
-            cause ->
-                cause instanceof SQLTransientException
-                    || (cause instanceof SQLException sql
-                        && String.valueOf(sql.getSQLState()).matches("(08|53|57)...")));
   }
 
   /** Returns a text that is equal for two connections that read the same table. */

@@ -3,7 +3,10 @@ package dev.latchkey.sql.internal.dialect;
 import dev.latchkey.sql.internal.catalog.Syntax;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientException;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes errors that one row causes from outages. Messages of drivers contain values. */
@@ -40,6 +43,16 @@ public final class RowErrors {
   public static String codesOf(SQLException error) {
     int code = error.getErrorCode();
     return "SQL state " + error.getSQLState() + (code == 0 ? "" : ", error " + code);
+  }
+
+  /** Returns whether a failure says that the database is unreachable or overloaded for now. */
+  public static boolean isOutage(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            cause ->
+                cause instanceof SQLTransientException
+                    || (cause instanceof SQLException sql
+                        && String.valueOf(sql.getSQLState()).matches("(08|53|57)...")));
   }
 
   /** Whether the database has canceled a statement because of its duration. */
