@@ -56,6 +56,11 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
           ZoneId.class,
           Class.class);
 
+  /** How a field stays out. A record has no transient fields, and Jackson uses any getter. */
+  public static final String TO_LEAVE_OUT =
+      "If the field need not be stored, declare it transient, or put @java.beans.Transient on its"
+          + " getter or record component if it has one";
+
   private static final int NANOS_PER_MILLI = 1_000_000;
   private static final Pattern NANOS = Pattern.compile("\".*\\.\\d{4,9}Z\"");
   private static final Pattern JSON_START = Pattern.compile("\\s*[\"\\[{]");
@@ -121,8 +126,7 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
             throw new UnfaithfulValueException(
                 "%s would be lost, because Jackson ignores it, and it cannot be stored as plain data"
                     .formatted(difference.path()),
-                "Give it a type such as String, a record or a list, or declare it transient if it"
-                    + " need not be stored.");
+                "Give it a type such as String, a record or a list. %s.".formatted(TO_LEAVE_OUT));
           }
         });
   }
@@ -152,7 +156,7 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
       throw new UnfaithfulValueException(
           "%s would not read back as it is saved".formatted(difference),
           "Declare its exact type instead of Object or a supertype, and let Jackson write and read"
-              + " all its fields. Declare a field transient if it need not be stored.");
+              + " all its fields. %s.".formatted(TO_LEAVE_OUT));
     }
     return bytes;
   }

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.codec;
 
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -87,7 +88,16 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
 
   /** Returns whether this field belongs in a ciphertext, even if it is ignored. */
   boolean isData() {
-    return !isDerived() && PlainData.isIn(this);
+    return !isDerived() && PlainData.isIn(this) && !reachesAnySetter();
+  }
+
+  /** Jackson passes the name of a field with {@code @JsonIgnore} to a setter for unknown names. */
+  private boolean reachesAnySetter() {
+    return annotations(JsonIgnore.class).anyMatch(JsonIgnore::value)
+        && Stream.<AnnotatedElement>concat(
+                of(owner).map(JsonField::field),
+                Stream.of(ReflectionUtils.getAllDeclaredMethods(owner)))
+            .anyMatch(each -> each.isAnnotationPresent(JsonAnySetter.class));
   }
 
   boolean isIgnoredData() {

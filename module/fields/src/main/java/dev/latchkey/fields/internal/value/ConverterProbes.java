@@ -45,16 +45,24 @@ final class ConverterProbes {
     List<T> results = new ArrayList<>();
     damaged(stored).forEach(each -> attempt(each, codec).ifPresent(results::add));
     before.ifPresent(value -> recover(stored, value, codec));
+    FieldCodec<T> visible = codec.withoutIgnored(); // a default may have a time or a random ID
+    before.ifPresent(value -> results.removeIf(it -> differsOnlyInIgnored(it, value, codec)));
     known =
         results.stream()
             .filter(
                 one ->
-                    results.stream().filter(it -> FormerCipher.isSame(it, one, codec)).count() > 1)
+                    results.stream().filter(it -> FormerCipher.isSame(it, one, visible)).count()
+                        > 1)
             .limit(1)
             .map(Object.class::cast)
             .toList();
     fallback = known;
     return known;
+  }
+
+  private static <T> boolean differsOnlyInIgnored(T one, T other, FieldCodec<T> codec) {
+    return FormerCipher.isSame(one, other, codec.withoutIgnored())
+        && !FormerCipher.isSame(one, other, codec);
   }
 
   /** Returns copies of a text, each with one wrong character. */

@@ -246,7 +246,8 @@ public final class FormerCipher {
           Sign.GARBAGE);
     }
     if (!stored.isBlank()
-        && probes.fallback(stored, codec).stream().anyMatch(it -> isSame(it, value, codec))) {
+        && probes.fallback(stored, codec).stream()
+            .anyMatch(it -> isSame(it, value, codec.withoutIgnored()))) {
       throw failure(
           "returned what it also returns for damaged text. If that is the real value, let the converter throw instead of returning a default");
     }

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.value;
 
+import dev.latchkey.fields.internal.codec.FieldCodec;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -21,9 +22,10 @@ public final class InexactValues {
     if (warned.add(column)) {
       logger.warn(
           "Column {}: {} reads back as another type, or is not stored. If that matters, declare"
-              + " its exact type, such as String or a record. Otherwise, declare it transient",
+              + " its exact type, such as String or a record. {}",
           column,
-          path);
+          path,
+          FieldCodec.TO_LEAVE_OUT);
     }
   }
 }

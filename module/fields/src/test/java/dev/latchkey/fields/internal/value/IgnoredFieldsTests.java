@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
@@ -401,6 +402,92 @@ class IgnoredFieldsTests {
     assertThatIllegalStateException()
         .isThrownBy(() -> afterRun(extensible))
         .withMessageContaining("Extensible.password would be lost");
+  }
+
+  /** As jsonschema2pojo generates it. */
+  static class Generated {
+    public String user = "ann";
+    @JsonIgnore String password;
+    @JsonIgnore private final Map<String, Object> additionalProperties = new HashMap<>();
+
+    @JsonAnyGetter
+    public Map<String, Object> getAdditionalProperties() {
+      return additionalProperties;
+    }
+
+    @JsonAnySetter
+    public void setAdditionalProperty(String name, Object value) {
+      additionalProperties.put(name, value);
+    }
+  }
+
+  record Mixed(Generated generated, Login login) {}
+
+  @Test
+  void addsNoNameThatASetterForUnknownNamesWouldReceive() {
+    Generated generated = new Generated();
+    generated.setAdditionalProperty("a", 1);
+    generated.password = SECRET;
+
+    assertThat(
+            FieldCodec.of(Mixed.class)
+                .writeFaithfully(new Mixed(generated, new Login("bob", "kept"))))
+        .asString(UTF_8)
+        .isEqualTo(
+            "{\"generated\":{\"user\":\"ann\",\"a\":1},"
+                + "\"login\":{\"user\":\"bob\",\"password\":\"kept\"}}");
+  }
+
+  static class Cached {
+    public String user = "ann";
+    String cache;
+
+    @java.beans.Transient
+    public String getCache() {
+      return cache;
+    }
+  }
+
+  record CachedRecord(
+      @JsonIgnore String password, @JsonIgnore @java.beans.Transient String cache, Cached cached) {}
+
+  @Test
+  void leavesOutAFieldWithAGetterOrOfARecordAsAdvised() {
+    Cached cached = new Cached();
+    cached.cache = "derived";
+
+    assertThat(
+            FieldCodec.of(CachedRecord.class)
+                .writeCompletely(new CachedRecord(SECRET, "derived", cached)))
+        .asString(UTF_8)
+        .contains(SECRET)
+        .doesNotContain("cache\"", "derived");
+  }
+
+  static class Stamped {
+    public String user = "";
+    @JsonIgnore UUID instance = UUID.randomUUID();
+  }
+
+  @Test
+  void noticesTheDefaultOfAConverterAlthoughItsIgnoredFieldVaries() {
+    String old = new String(OLD_TEXT, UTF_8);
+    FormerCipher swallowing =
+        new FormerCipher(
+            "Old",
+            any -> old,
+            text -> {
+              Stamped read = new Stamped();
+              read.user = old.equals(text) ? "ann" : "";
+              return read;
+            });
+    ValueCipher<Object> column = column(new Stamped(), Plaintext.ACCEPT).withFormer(swallowing);
+
+    assertThat(column.read(column.reencryption(OLD_TEXT, TEXT).get(), TEXT))
+        .hasFieldOrPropertyWithValue("user", "ann");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> column.reencryption("b2YgYW5vdGhlciBrZXk=".getBytes(UTF_8), TEXT))
+        .withMessageContaining("also returns for damaged text");
   }
 
   static class SetOnly extends Open {
