@@ -491,7 +491,8 @@ final class PostgresDialect extends Dialect implements SkippableTriggers {
             trigger);
     return statements.isEmpty()
         ? FOR_OTHER_COLUMNS
-        : "run `%s;`".formatted(String.join("; ", statements));
+        : "run `%s;`, after which only an update that sets one of these columns fires it"
+            .formatted(String.join("; ", statements));
   }
 
   @Override
