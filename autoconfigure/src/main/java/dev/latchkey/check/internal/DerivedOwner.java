@@ -93,7 +93,8 @@ public record DerivedOwner(String name, ConfigurableEnvironment environment) {
           "Keyset %s is not created without latchkey.owner: the store cannot be searched for an earlier owner"
               .formatted(keyset),
           "If the application or one of its workers already has keysets, keep them. Add this line, with the\n"
-              + "spring.application.name that created them, even if that name is still '%s'".formatted(name),
+              + "spring.application.name that created them, even if that name is still '%s'"
+                  .formatted(name),
           List.of("OLD-NAME"));
     }
     List<String> others = owners.get().stream().filter(it -> !it.equals(name)).sorted().toList();
