@@ -73,6 +73,9 @@ class SqlMethodsTests {
     @Query("select count(*) from supplier where iban = :#{#counter.next()}")
     int countNext(Counter counter);
 
+    @Query("select count(*) from supplier where iban = :#{#counter.next()} /* ciphertext */")
+    int countNextUnguarded(Counter counter);
+
     @Modifying
     @Query("delete from supplier where iban in (:ibans)")
     int erase(String... ibans);
@@ -136,8 +139,11 @@ class SqlMethodsTests {
   void leavesAnExpressionWithAnEffectToSpringData() {
     Counter counter = new Counter();
 
+    Counter unguarded = new Counter();
+    payees.countNextUnguarded(unguarded);
+
     assertThat(payees.countNext(counter)).isZero();
-    assertThat(counter.calls).isOne();
+    assertThat(counter.calls).isEqualTo(unguarded.calls);
   }
 
   @Test
