@@ -6,12 +6,16 @@ import dev.latchkey.fields.internal.write.PendingRow;
 import dev.latchkey.fields.internal.write.ReadBack;
 import dev.latchkey.fields.internal.write.Term;
 import dev.latchkey.sql.internal.catalog.SqlName;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.event.spi.AbstractPreDatabaseOperationEvent;
+import org.hibernate.generator.BeforeExecutionGenerator;
+import org.hibernate.generator.EventType;
+import org.hibernate.metamodel.mapping.EmbeddableMappingType;
 import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
 import org.hibernate.metamodel.mapping.EntityDiscriminatorMapping;
 import org.hibernate.metamodel.mapping.ModelPart;
@@ -36,11 +40,15 @@ final class EntityRow implements PendingRow {
       boolean isSet) {}
 
   private final EntityPersister entity;
+  private final Object instance;
   private final @Nullable Object id;
   private final SharedSessionContractImplementor session;
   private final TableDetails table;
   private final boolean isNew;
   private final Map<String, Leaf> byColumn = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** The attributes that Hibernate assigns only after its event, such as a {@code @TenantId}. */
+  private final Map<ModelPart, BeforeExecutionGenerator> generated = new HashMap<>();
 
   /**
    * Reads the state.
@@ -54,16 +62,29 @@ final class EntityRow implements PendingRow {
       @Nullable Object @Nullable [] before,
       boolean isNew) {
     this.entity = event.getPersister();
+    this.instance = event.getEntity();
     this.id = event.getId();
     this.session = event.getSession();
     this.table = table;
     this.isNew = isNew;
     boolean[] isSet = isNew ? entity.getPropertyInsertability() : entity.getPropertyUpdateability();
     for (int i = 0; i < state.length; i++) {
-      boolean isOmitted = isNew && state[i] == null && entity.isDynamicInsert();
+      ModelPart attribute = entity.getAttributeMapping(i);
+      if (isNew
+          && i < entity.getGenerators().length
+          && entity.getGenerators()[i] instanceof BeforeExecutionGenerator generator
+          && generator.generatesOnInsert()
+          && generator.generatedBeforeExecution(instance, session)) {
+        generated.put(attribute, generator);
+      }
+      boolean isOmitted =
+          isNew
+              && state[i] == null
+              && entity.isDynamicInsert()
+              && !generated.containsKey(attribute);
       add(
           new Leaf(
-              entity.getAttributeMapping(i),
+              attribute,
               entity.getPropertyTypes()[i],
               state[i],
               before == null ? UNFETCHED_PROPERTY : before[i],
@@ -80,10 +101,11 @@ final class EntityRow implements PendingRow {
       @Nullable Object[] values = type.getPropertyValues(leaf.value);
       @Nullable Object[] before =
           leaf.before == UNFETCHED_PROPERTY ? null : type.getPropertyValues(leaf.before);
-      for (int i = 0; i < type.getSubtypes().length; i++) {
+      EmbeddableMappingType parts = embeddable.getEmbeddableTypeDescriptor();
+      for (int i = 0; i < parts.getNumberOfAttributeMappings(); i++) {
         add(
             new Leaf(
-                embeddable.getEmbeddableTypeDescriptor().getAttributeMapping(i),
+                parts.getAttributeMapping(i),
                 type.getSubtypes()[i],
                 values[i],
                 before == null ? UNFETCHED_PROPERTY : before[i],
@@ -150,7 +172,13 @@ final class EntityRow implements PendingRow {
   public Optional<Term> written(String name) {
     Leaf leaf = byColumn.get(name);
     if (leaf != null) {
-      return part(leaf.mapping, leaf.value, name);
+      BeforeExecutionGenerator generator = generated.get(leaf.mapping);
+      return part(
+          leaf.mapping,
+          generator == null
+              ? leaf.value
+              : generator.generate(session, instance, leaf.value, EventType.INSERT),
+          name);
     }
     if (!isNew) {
       return Optional.empty();

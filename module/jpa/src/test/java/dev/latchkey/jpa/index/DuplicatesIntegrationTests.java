@@ -13,6 +13,8 @@ import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.reencryption.Tenants;
+import jakarta.persistence.DiscriminatorColumn;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -28,6 +30,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -37,19 +40,27 @@ import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.SoftDelete;
+import org.hibernate.annotations.TenantId;
+import org.hibernate.cfg.MultiTenancySettings;
+import org.hibernate.context.spi.TenantSchemaMapper;
 import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.dao.support.PersistenceExceptionTranslator;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** A unique key rejects what it rejected before, while old rows still lack their current index. */
 class DuplicatesIntegrationTests {
@@ -474,6 +485,226 @@ class DuplicatesIntegrationTests {
           assertThat(application.context().getBean(KnownRows.class).problems())
               .anyMatch(it -> it.asText().contains("Keep writes paused"));
         });
+  }
+
+  @DynamicInsert
+  @Entity(name = "account")
+  static class OfTenant {
+    @Id Long id = 9L;
+    @TenantId String tenant;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "ann@x";
+  }
+
+  @Test
+  void comparesTheTenantThatHibernateAssigns() {
+    Schema schema =
+        accounts("alter table account add tenant text, add unique (tenant, email_index)")
+            .execute("update account set tenant = 'acme'");
+    run(
+        version(schema, keys, OfTenant.class).withPropertyValues(ACCEPT),
+        application -> {
+          assertThatThrownBy(() -> saveAs("acme", new OfTenant(), application))
+              .isInstanceOf(ConstraintViolationException.class);
+          saveAs("globex", new OfTenant(), application);
+        });
+  }
+
+  private static void saveAs(Object tenant, Object entity, Application application) {
+    try (Session session =
+        application.factory().withOptions().tenantIdentifier(tenant).openSession()) {
+      session.inTransaction(
+          it -> {
+            session.persist(entity);
+            session.flush();
+          });
+    }
+  }
+
+  @Test
+  void searchesTheSchemaThatHibernateChoosesForTheTenant() {
+    Schema tenant = accounts();
+    String name = tenant.text("select current_schema()");
+    TenantSchemaMapper<Object> schemas = Object::toString;
+    run(
+        version(Database.POSTGRESQL.create(), keys, Account.class)
+            .withPropertyValues(ACCEPT)
+            .withBean(
+                HibernatePropertiesCustomizer.class,
+                () -> all -> all.put(MultiTenancySettings.MULTI_TENANT_SCHEMA_MAPPER, schemas)),
+        application -> {
+          assertThatThrownBy(() -> saveAs(name, new Account().with("ann@x"), application))
+              .isInstanceOf(ConstraintViolationException.class);
+          saveAs(name, new Account().with("cem@x"), application);
+        });
+  }
+
+  @Test
+  void searchesBehindARoutingDataSourceWhoseDefaultLacksTheTable() {
+    ThreadLocal<String> current = new ThreadLocal<>();
+    BiConsumer<String, Runnable> runAs =
+        (tenant, task) -> {
+          current.set(tenant);
+          try {
+            task.run();
+          } finally {
+            current.remove();
+          }
+        };
+    AbstractRoutingDataSource router =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return current.get();
+          }
+        };
+    Schema main = Database.POSTGRESQL.create();
+    router.setDefaultTargetDataSource(source(main));
+    router.setTargetDataSources(
+        Map.of(
+            "acme", source(accounts().execute("delete from account")),
+            "globex", source(accounts())));
+    run(
+        version(main, keys, Account.class)
+            .withPropertyValues(ACCEPT)
+            .withBean(DataSource.class, () -> router)
+            .withBean(Tenants.class, () -> Tenants.of(() -> List.of("acme", "globex"), runAs)),
+        application -> {
+          runAs.accept("globex", () -> assertThat(saves("ann@x", application)).isFalse());
+          runAs.accept("acme", () -> assertThat(saves("ann@x", application)).isTrue());
+        });
+  }
+
+  private static DataSource source(Schema schema) {
+    return new DriverManagerDataSource(schema.url(), schema.user(), "");
+  }
+
+  @Entity(name = "account")
+  static class Folded {
+    @Id Long id = 9L;
+
+    @Encrypted(
+        value = "customers",
+        bindTo = "id",
+        index = @BlindIndex(keyset = "index", normalization = Normalization.CASE_FOLD))
+    String email = "ann@x";
+  }
+
+  @Test
+  void ignoresCaseInAColumnOfCitext() {
+    Schema schema =
+        accounts()
+            .execute(
+                "drop extension if exists citext cascade",
+                "create extension citext",
+                "alter table account alter email type citext using upper(email)");
+    run(
+        version(schema, keys, Folded.class).withPropertyValues(ACCEPT),
+        application ->
+            assertThat(accepts(application, session -> session.persist(new Folded()))).isFalse());
+  }
+
+  @Entity(name = "account")
+  static class Refolded {
+    @Id Long id = 9L;
+
+    @Encrypted(
+        value = "customers",
+        index =
+            @BlindIndex(
+                keyset = "index",
+                normalization = Normalization.CASE_FOLD,
+                formerly = Normalization.UNICODE))
+    String email = "Ann@x";
+  }
+
+  @Test
+  void findsARowWithTheIndexOfTheFormerNormalization() {
+    Schema schema = accounts().execute("delete from account");
+    run(version(schema, keys, Account.class), it -> it.save(new Account().with("Ann@x")));
+    run(
+        version(schema, keys, Refolded.class),
+        application -> {
+          Refolded account = new Refolded();
+          assertThat(accepts(application, session -> session.persist(account))).isFalse();
+          account.email = "Bob@x";
+          assertThat(accepts(application, session -> session.persist(account))).isTrue();
+        });
+  }
+
+  @Test
+  void searchesALargeOptionalColumnOnlyIfPlaintextRemains() {
+    Schema schema =
+        accounts()
+            .execute(
+                "delete from account",
+                "insert into account (id, email)"
+                    + " select n, case n when 25600 then 'ann@x' end from generate_series(100, 28000) n");
+    ApplicationContextRunner version = watched(schema, Account.class).withPropertyValues(ACCEPT);
+    run(version, application -> assertThat(saves("ann@x", application)).isFalse());
+
+    schema.execute("delete from account where email = 'ann@x'");
+    run(
+        version,
+        application -> {
+          sent.clear();
+          assertThat(saves("ann@x", application)).isTrue();
+          assertThat(sent).isNotEmpty().noneMatch(it -> it.contains("email_index in"));
+        });
+  }
+
+  @Embeddable
+  @DiscriminatorColumn(name = "kind")
+  static class Pet {
+    String name = "Rex";
+  }
+
+  @Embeddable
+  static class Dog extends Pet {}
+
+  @Entity(name = "account")
+  @Table(name = "\"Order\"")
+  static class Owner {
+    @Id Long id = 9L;
+    Pet pet = new Dog();
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "ann@x";
+  }
+
+  @Test
+  void writesAnEmbeddableWithSubclassesToAQuotedTable() {
+    Schema schema =
+        accounts()
+            .execute(
+                "alter table account add kind text, add name text",
+                "alter table account rename to \"Order\"");
+    run(
+        version(schema, keys, Owner.class, Pet.class, Dog.class).withPropertyValues(ACCEPT),
+        application -> {
+          Owner owner = new Owner();
+          assertThat(accepts(application, session -> session.persist(owner))).isFalse();
+          owner.email = "cem@x";
+          assertThat(accepts(application, session -> session.persist(owner))).isTrue();
+        });
+  }
+
+  record Buffer(EntityManagerFactory factory) implements DisposableBean {
+
+    @Override
+    public void destroy() {
+      factory.runInTransaction(it -> it.persist(new Account().with("cem@x")));
+    }
+  }
+
+  @Test
+  void savesForTheFirstTimeDuringShutdown() {
+    Schema schema = accounts().execute("delete from account");
+
+    run(version(schema, keys, Account.class).withBean(Buffer.class), application -> {});
+
+    assertThat(schema.text("select count(*) from account")).isEqualTo("1");
   }
 
   private ApplicationContextRunner watched(Schema schema, Class<?>... entities) {

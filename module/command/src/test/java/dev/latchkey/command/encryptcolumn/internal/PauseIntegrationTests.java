@@ -73,6 +73,25 @@ class PauseIntegrationTests extends ClubProject {
   }
 
   @Test
+  void asksForTheNormalizationUntilARowUsesAnIndexColumnThatWasAddedByHand() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    compile(Club.Guest.class);
+    jdbc.execute(
+        "create table club_guest (id bigint primary key, login varchar(40), login_index varbinary(21), address text, phone text)");
+    jdbc.execute("insert into club_guest (id, login) values (1, 'Ann'), (2, 'Bob')");
+
+    assertThat(saveWithPause().out())
+        .contains("Before step 1: The collation", "CASE_FOLD")
+        .doesNotContain("formerly");
+    assertThat(migrations).doesNotExist();
+
+    jdbc.execute("update club_guest set login_index = 'in use' where id = 1");
+    assertThat(saveWithPause().out())
+        .contains("Saved to", "formerly = UNICODE")
+        .doesNotContain("Before step");
+  }
+
+  @Test
   void savesTheMigrationIfTheAnnotationStatesTheDefaultNormalization() throws IOException {
     use(MariaDbServer.shared().url(), "");
     compile(Club.Fee.class);

@@ -147,7 +147,7 @@ final class TablePlan {
   /** Returns whether the application can search the plaintext rows for a duplicate. */
   private boolean isSearched(Position column) {
     return verdicts()
-            .flatMap(each -> each.rules().stream())
+            .flatMap(each -> Stream.ofNullable(each.rules()).flatMap(List::stream))
             .filter(rule -> rule.values().contains(column.attribute().column()))
             .allMatch(
                 rule ->

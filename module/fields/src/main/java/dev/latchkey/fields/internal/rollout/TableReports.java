@@ -190,7 +190,7 @@ final class TableReports {
         }
       }
     }
-    Verdict verdict = TableJudge.judge(columns, connection);
+    Verdict verdict = TableJudge.judge(columns, new RowScan(connection)::hasEmptyIndex, connection);
     TablePlan steps = plan.table(columns.get(0).table());
     steps.offerToDrop(TableJudge.leftovers(columns, connection));
     steps.add(verdict);

@@ -70,10 +70,20 @@ public record RowScan(Connection connection) {
     // a converter's blank text may represent null, which has no index
     String hasValue =
         hasConverter ? "ltrim(" + column.name() + ") <> ''" : column.name() + " is not null";
+    return hasRow(column, "%s and %s is null".formatted(hasValue, index));
+  }
+
+  /** Returns whether a column has values, and none of them has a blind index. */
+  public boolean hasEmptyIndex(ColumnNeeds column) throws SQLException {
+    return !hasRow(column, requireNonNull(column.index()).name() + " is not null")
+        && hasRow(column, column.name() + " is not null");
+  }
+
+  private boolean hasRow(ColumnNeeds column, String condition) throws SQLException {
     return new Queries(connection)
         .exists(
-            "select 1 from %s where %s and %s is null %s"
-                .formatted(column.table(), hasValue, index, Dialects.of(connection).limit(1)));
+            "select 1 from %s where %s %s"
+                .formatted(column.table(), condition, Dialects.of(connection).limit(1)));
   }
 
   /**

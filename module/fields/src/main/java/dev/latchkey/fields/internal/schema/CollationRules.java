@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Names the texts that are equal for the database, but have different blind indexes. */
-record CollationRules(Examination table) {
+record CollationRules(Examination table, TableJudge.EmptyIndexes empty) {
 
   void judge(Column column) throws SQLException {
     ColumnNeeds needs = column.needs();
@@ -53,7 +53,8 @@ record CollationRules(Examination table) {
    */
   private boolean judgeCase(Column column, ColumnNeeds.Index index) throws SQLException {
     ColumnNeeds needs = column.needs();
-    if (column.index() == null && !index.statesNormalization() && isEqual(needs, "a", "A")) {
+    boolean isUndecided = !index.statesNormalization() && isEqual(needs, "a", "A");
+    if (isUndecided && isNew(column)) {
       table.add(
           Finding.obstacle(
               needs,
@@ -80,14 +81,19 @@ record CollationRules(Examination table) {
               : Finding.of(needs, Weight.PROBLEM, text));
       return true;
     }
-    if (index.statesNormalization() || !isEqual(needs, "a", "A")) {
-      return false;
+    if (isUndecided) {
+      table.add(column, Weight.CAVEAT, difference("collation", column, index));
     }
-    table.add(column, Weight.CAVEAT, difference("collation", column, index));
-    return true;
+    return isUndecided;
   }
 
-  private static String difference(String cause, Column column, ColumnNeeds.Index index) {
+  /** Returns whether no stored index depends on the normalization yet. */
+  private boolean isNew(Column column) throws SQLException {
+    return column.index() == null || empty.includes(column.needs());
+  }
+
+  private String difference(String cause, Column column, ColumnNeeds.Index index)
+      throws SQLException {
     return ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
             + " no longer finds a@x, and a unique constraint admits both. %s")
         .formatted(cause, column.needs(), column.needs().attribute(), toFoldCase(column, index));
@@ -97,8 +103,8 @@ record CollationRules(Examination table) {
    * Returns the advice for making an index ignore case. All attributes of an index keyset have the
    * same normalization.
    */
-  private static String toFoldCase(Column column, ColumnNeeds.Index index) {
-    return column.index() == null
+  private String toFoldCase(Column column, ColumnNeeds.Index index) throws SQLException {
+    return isNew(column)
         ? ("To keep ignoring case, set normalization = CASE_FOLD in @BlindIndex before you deploy."
                 + " If other attributes use keyset %s without it, give this index a keyset of its own")
             .formatted(index.keyset())

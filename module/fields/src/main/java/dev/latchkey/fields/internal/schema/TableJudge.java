@@ -14,10 +14,25 @@ import java.util.Map;
  */
 public final class TableJudge {
 
+  /** The index columns that exist, but that no row uses yet. The catalog does not show them. */
+  public interface EmptyIndexes {
+
+    /** For a caller that reads no rows. */
+    EmptyIndexes UNKNOWN = column -> false;
+
+    boolean includes(ColumnNeeds column) throws SQLException;
+  }
+
   private TableJudge() {}
 
   /** Judges all encrypted columns of one table together, since they share keys and the row. */
   public static Verdict judge(List<ColumnNeeds> columns, Connection connection)
+      throws SQLException {
+    return judge(columns, EmptyIndexes.UNKNOWN, connection);
+  }
+
+  /** Judges the same, and treats the normalization of an empty index as free to choose. */
+  public static Verdict judge(List<ColumnNeeds> columns, EmptyIndexes empty, Connection connection)
       throws SQLException {
     Examination table = Examination.of(columns, connection);
     TypeRules types = new TypeRules(table);
@@ -28,7 +43,7 @@ public final class TableJudge {
     keys.judge();
     Map<ColumnNeeds, List<String>> unguarded =
         IndexRotationRules.judge(columns, table, keys, names);
-    table.ask("its collation", new CollationRules(table)::judge);
+    table.ask("its collation", new CollationRules(table, empty)::judge);
     List<ColumnNeeds> withoutIndex =
         table.columns().stream()
             .filter(Examination.Column::cannotStoreIndex)
@@ -39,7 +54,7 @@ public final class TableJudge {
         keys.created(),
         keys.resulting(),
         keys.unique(),
-        keys.rules(),
+        table.columns().isEmpty() ? null : keys.rules(),
         withoutIndex,
         types.largeObjects(),
         unguarded,
@@ -59,7 +74,7 @@ public final class TableJudge {
   public static List<Finding> beforeIndexing(ColumnNeeds column, Connection connection)
       throws SQLException {
     Examination table = Examination.of(List.of(column), connection);
-    table.ask("its collation", new CollationRules(table)::judge);
+    table.ask("its collation", new CollationRules(table, EmptyIndexes.UNKNOWN)::judge);
     return table.findings().stream()
         .filter(each -> each.isObstacle() && each.step() == Step.PREPARE)
         .toList();

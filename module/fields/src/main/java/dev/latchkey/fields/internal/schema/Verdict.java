@@ -7,6 +7,7 @@ import dev.latchkey.sql.internal.ddl.Script;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the judge has found in a table.
@@ -14,7 +15,8 @@ import java.util.function.Predicate;
  * @param newKeys the unique keys that the statements create
  * @param uniqueKeys all unique keys once the statements have run, without new twins
  * @param unique the columns whose blind index is in a unique key once the statements have run
- * @param rules what the unique keys of the schema demand of the blind indexes
+ * @param rules what the unique keys of the schema demand of the blind indexes; null if the table
+ *     was not found
  * @param withoutIndex the columns whose index column is missing or cannot store indexes
  * @param largeObjects the columns that contain the numbers of large objects instead of values
  * @param unguarded for each column whose index has a next column, why a step of its rotation could
@@ -25,7 +27,7 @@ public record Verdict(
     List<TableIndex> newKeys,
     List<TableIndex> uniqueKeys,
     List<ColumnNeeds> unique,
-    List<UniqueRule> rules,
+    @Nullable List<UniqueRule> rules,
     List<ColumnNeeds> withoutIndex,
     List<ColumnNeeds> largeObjects,
     Map<ColumnNeeds, List<String>> unguarded,

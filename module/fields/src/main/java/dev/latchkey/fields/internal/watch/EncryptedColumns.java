@@ -151,6 +151,7 @@ public final class EncryptedColumns {
 
     /** Also fails for a unique key that compares ciphertexts, unless its column is deployed. */
     private void checkDeployment() {
+      KnownRows unused = rows.get(); // the first write may come when no bean can be looked up
       Map<GuardedTable, Verdict> unguarded = judge();
       if (!unguarded.isEmpty()
           && ProcessPurpose.in(beans.getBean(ConfigurableEnvironment.class)) == Purpose.SERVICE) {

@@ -88,6 +88,10 @@ final class IndexCoverage {
   /** For each tenant that was examined since the last run, whether it may have such rows. */
   private final Map<Optional<String>, Boolean> mayHavePlaintext = new ConcurrentHashMap<>();
 
+  /** The tenants in whose large tables the probe has neither found nor ruled out such rows. */
+  private final Map<Optional<String>, Column<?>> undecided = new ConcurrentHashMap<>();
+
+  private final ProbeAttempts deciding;
   private final AtomicLong runs = new AtomicLong();
   private final AllTenants tenants;
 
@@ -101,6 +105,7 @@ final class IndexCoverage {
     this.registry = registry;
     this.background = background;
     this.clock = clock;
+    this.deciding = new ProbeAttempts(() -> undecided.forEach(this::decide), background, clock);
     this.tenants = new AllTenants(index, place -> probeFor(place, keys()));
   }
 
@@ -130,6 +135,9 @@ final class IndexCoverage {
     if (!answered.contains(tenant)) {
       probeOf(tenant).await(false);
     }
+    if (!undecided.isEmpty()) {
+      deciding.await(false);
+    }
     Collection<Boolean> known =
         tenant.isEmpty()
             ? mayHavePlaintext.values()
@@ -141,6 +149,17 @@ final class IndexCoverage {
       CompletableFuture<?> unused = probeOf(tenant).start(false);
     }
     return mayLack;
+  }
+
+  /** One query that may read the table costs less than a search before every write. */
+  private void decide(Optional<String> tenant, Column<?> place) {
+    boolean hasPlaintext =
+        probeFor(place, keys()).countUnindexed(RowGroups.Content.PLAINTEXT, 1) > 0;
+    synchronized (this) {
+      if (undecided.remove(tenant) != null) {
+        mayHavePlaintext.put(tenant, hasPlaintext);
+      }
+    }
   }
 
   /** Returns how many ciphertexts of all tenants a search is known to miss. */
@@ -378,8 +397,9 @@ final class IndexCoverage {
       }
       if (seen.plaintexts() > 0 || seen.isWhole()) {
         mayHavePlaintext.put(tenant(place), seen.plaintexts() > 0);
-      } else {
-        mayHavePlaintext.putIfAbsent(tenant(place), runs.get() == 0);
+        undecided.remove(tenant(place));
+      } else if (mayHavePlaintext.putIfAbsent(tenant(place), run == 0) == null && run == 0) {
+        undecided.put(tenant(place), place);
       }
     }
   }
@@ -400,6 +420,7 @@ final class IndexCoverage {
         tenant ->
             tenant.isPresent() && (gaps.containsKey(tenant) || withPlaintext.contains(tenant)));
     mayHavePlaintext.clear();
+    undecided.clear();
     probes.clear();
     withPlaintext.clear();
     gaps.values().removeIf(gap -> gap.effect != Effect.REFUSED_FOR_PLAINTEXT);

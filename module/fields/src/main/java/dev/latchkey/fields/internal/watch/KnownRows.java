@@ -20,6 +20,7 @@ import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
@@ -221,6 +222,11 @@ public final class KnownRows
   /** Returns whether plaintext rows may lack an index. May wait briefly for the first probe. */
   boolean mayLackPlaintextRows(IndexCoverage.Index index, @Nullable String tenant) {
     return coverageOf(index).mayLackPlaintextRows(Optional.ofNullable(tenant));
+  }
+
+  /** Returns the route to the rows of each declared tenant; without tenants, to all rows. */
+  List<Route> routesOf(IndexCoverage.Index index) {
+    return coverageOf(index).index().places().get().stream().map(Column::route).toList();
   }
 
   /** Returns whether rows are known to have an index of another key, and no current next index. */

@@ -1,6 +1,7 @@
 package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.UniqueRule;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.Printable;
@@ -22,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +57,10 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   private final Map<Place, List<ColumnNeeds>> unique = new ConcurrentHashMap<>();
   private final Map<Place, UniqueKeys> keys = new ConcurrentHashMap<>();
   private final Map<Place, ProbeAttempts> awaited = new ConcurrentHashMap<>();
+
+  /** The declared tenant whose keys apply to writes of an unknown tenant. */
+  private final Map<Place, Place> standIns = new ConcurrentHashMap<>();
+
   private final Consumer<List<Problem>> atStartup;
   private final Object judging = new Object();
   private final TableAdvice advice;
@@ -197,13 +203,11 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
             urgent, tenantOf(route), route.tenant() == null && table.isKnownToCommand());
     Place place = new Place(table, route.tenant());
     unique.put(place, verdict.unique());
-    if (table instanceof GuardedTable guarded) {
+    List<UniqueRule> rules = verdict.rules();
+    if (rules != null && table instanceof GuardedTable guarded) {
       keys.compute(
           place,
-          (it, last) ->
-              last != null && last.has(verdict.rules())
-                  ? last
-                  : UniqueKeys.of(guarded, verdict.rules()));
+          (it, last) -> last != null && last.has(rules) ? last : UniqueKeys.of(guarded, rules));
     }
     if (problems.isEmpty()) {
       tables.remove(place);
@@ -230,21 +234,38 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
         .allMatch(each -> each.searchPlaintextOf(values.direct().sql().column()));
   }
 
-  /** Returns the unique keys of a table; null if it has not been judged for this tenant. */
+  /** Returns the unique keys of a table; null if it has not been found for this tenant. */
   @Nullable UniqueKeys keysOf(GuardedTable table, @Nullable String tenant) {
-    return keys.get(new Place(table, tenant));
+    Place place = new Place(table, tenant);
+    return keys.get(standIns.getOrDefault(place, place));
   }
 
-  /** Judges a table in the background, waits briefly for that, and returns its unique keys. */
-  @Nullable UniqueKeys awaitKeysOf(GuardedTable table, Route route) {
+  /**
+   * Judges a table in the background, waits briefly for that, and returns its unique keys.
+   *
+   * @param routes where to look for the table, until one of them has it
+   */
+  @Nullable UniqueKeys awaitKeysOf(
+      GuardedTable table, @Nullable String tenant, Supplier<List<Route>> routes) {
     awaited
         .computeIfAbsent(
-            new Place(table, route.tenant()),
+            new Place(table, tenant),
             it ->
                 new ProbeAttempts(
-                    () -> judgeIfReachable(table, route), this::execute, Clock.systemUTC()))
+                    () -> findKeys(it, routes.get()), this::execute, Clock.systemUTC()))
         .await(false);
-    return keysOf(table, route.tenant());
+    return keysOf(table, tenant);
+  }
+
+  private void findKeys(Place wanted, List<Route> routes) {
+    for (Route route : routes) {
+      judgeIfReachable(wanted.table, route);
+      Place judged = new Place(wanted.table, route.tenant());
+      if (keys.containsKey(judged)) {
+        standIns.put(wanted, judged);
+        return;
+      }
+    }
   }
 
   private synchronized void execute(Runnable task) {

@@ -55,7 +55,7 @@ final class UnguardedKeys implements IndexedTable {
     UniqueKeys keys = tables.keysOf(table, tenant);
     if (keys == null
         && columns().stream().anyMatch(it -> hasPlaintext(it, tenant) || hasOtherIndexes(it))) {
-      keys = tables.awaitKeysOf(table, Route.toTenant(database, tenant));
+      keys = tables.awaitKeysOf(table, tenant, () -> routesTo(tenant));
     }
     List<UnguardedKey> unguarded = new ArrayList<>();
     for (DuplicateSearch each : keys == null ? List.<DuplicateSearch>of() : keys.searches()) {
@@ -70,6 +70,13 @@ final class UnguardedKeys implements IndexedTable {
       }
     }
     return unguarded;
+  }
+
+  /** Behind a routing data source, only the declared tenants may have the table. */
+  private List<Route> routesTo(@Nullable String tenant) {
+    return tenant == null
+        ? rows.get().routesOf(indexes.apply(columns().get(0)))
+        : List.of(Route.toTenant(database, tenant));
   }
 
   /** A key that has not moved still works while all of its columns are written as plaintext. */

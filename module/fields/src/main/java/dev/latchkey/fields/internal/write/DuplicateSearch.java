@@ -188,7 +188,7 @@ public final class DuplicateSearch {
     if (known == null) {
       known =
           Dialects.of(connection)
-              .comparesAsEqual(SqlName.of(column.table()), SqlName.of(column.name()), "a", "A");
+              .findsByParameter(SqlName.of(column.table()), SqlName.of(column.name()), "a", "A");
       ignoresCase.put(column.name(), known);
     }
     return !known;

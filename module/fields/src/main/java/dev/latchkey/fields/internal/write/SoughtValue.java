@@ -64,12 +64,18 @@ record SoughtValue(
   /**
    * Returns the condition for the rows that may have the value.
    *
-   * @param lowers whether to compare plaintext in lower case
+   * @param lowers whether to compare plaintext in lower case. The database then finds its way only
+   *     by the missing blind index, and so reads no row that has one
    */
   Term condition(boolean lowers) {
     List<Term> forms = new ArrayList<>(List.of(among(index().name(), "%s", indexes)));
     if (!spellings.isEmpty()) {
-      forms.add(among(column.name(), lowers ? "lower(%s)" : "%s", spellings));
+      forms.add(
+          lowers
+              ? Term.format(
+                  "(%s is null and %s)",
+                  Term.of(index().name()), among(column.name(), "lower(%s)", spellings))
+              : among(column.name(), "%s", spellings));
     }
     return Term.format("(%s)", Term.join(" or ", forms));
   }

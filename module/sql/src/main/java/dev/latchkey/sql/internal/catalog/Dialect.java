@@ -190,17 +190,25 @@ public class Dialect implements Syntax {
     return List.of();
   }
 
-  /** Whether a column takes two texts for equal. A union has its collation, and reads no row. */
+  /** Whether a column takes two texts for equal. */
   public boolean comparesAsEqual(SqlName table, SqlName column, String one, String other)
       throws SQLException {
-    return queries.exists(
-        "select 1 from (select %s as text_ from %s where 1 = 0 union all select %s%s) probe where text_ = %s"
-            .formatted(
-                column,
-                table,
-                SqlText.quoted(one, '\''),
-                fromNoTable(),
-                SqlText.quoted(other, '\'')));
+    return queries.exists(comparison(table, column, one, SqlText.quoted(other, '\'')));
+  }
+
+  /**
+   * Returns whether a parameter finds a stored text. Unlike a literal, a parameter has a type,
+   * which prevails over PostgreSQL's {@code citext}.
+   */
+  public boolean findsByParameter(SqlName table, SqlName column, String stored, String parameter)
+      throws SQLException {
+    return queries.exists(comparison(table, column, stored, "?"), parameter);
+  }
+
+  /** The union has the collation of the column, and reads no row. */
+  private String comparison(SqlName table, SqlName column, String stored, String operand) {
+    return "select 1 from (select %s as text_ from %s where 1 = 0 union all select %s%s) probe where text_ = %s"
+        .formatted(column, table, SqlText.quoted(stored, '\''), fromNoTable(), operand);
   }
 
   /** Returns the query for one row with these values, which reads no table. */
