@@ -41,7 +41,9 @@ public final class Development {
 
   /** A developer who works in a container tries the project's jar with a developer's profile. */
   private static boolean isTrial(Environment environment) {
-    return isSelected(environment) && BuildDirectory.isThisProcessPackaged() && BuildDirectory.hasPackageOfThisProcess(Path.of(""));
+    return isSelected(environment)
+        && BuildDirectory.isThisProcessPackaged()
+        && BuildDirectory.hasPackageOfThisProcess(Path.of(""));
   }
 
   /** Returns whether this process is development, or a Spring test with any store. */

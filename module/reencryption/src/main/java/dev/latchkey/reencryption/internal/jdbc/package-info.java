@@ -107,8 +107,8 @@
  *       includes the default target.
  * </ul>
  *
- * <p>With or without tenants, a count of zero ciphertexts of a key fails if a table of the
- * same name in another schema has some, or if a route that should hold the same rows has some.
+ * <p>With or without tenants, a count of zero ciphertexts of a key fails if a table of the same
+ * name in another schema has some, or if a route that should hold the same rows has some.
  */
 @NullMarked
 package dev.latchkey.reencryption.internal.jdbc;
