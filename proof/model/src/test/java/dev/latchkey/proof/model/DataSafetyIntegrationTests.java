@@ -27,9 +27,11 @@ class DataSafetyIntegrationTests {
 
   /**
    * Together, they reach every operation and outcome, and catch the faults of {@code
-   * .ci/model-faults}. If {@link Sequence} changes, choose others by what a longer run prints.
+   * .ci/model-faults}. If {@link Sequence} changes, choose others by what a longer run prints. Seed
+   * 1 has refusals for rows of values. Those for rows of indexes depend on when the automatic run
+   * for missed rows begins.
    */
-  private static final List<Long> GATE = List.of(2L, 43L);
+  private static final List<Long> GATE = List.of(1L, 2L, 43L);
 
   @TempDir static Path directory;
 
