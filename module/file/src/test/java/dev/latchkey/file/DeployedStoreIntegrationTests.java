@@ -108,10 +108,12 @@ class DeployedStoreIntegrationTests {
 
   @Test
   void createsNoKeysetThatOnlyAKeyInMemoryWouldOpen() throws Exception {
-    assertThat(deploy("DEVCONTAINER", 1, FILE, "--latchkey.kms.type=memory"))
+    String directory = "--latchkey.store.file.directory=" + root.resolve("store");
+    assertThat(deploy("DEVCONTAINER", 1, FILE, directory, "--latchkey.kms.type=memory"))
         .contains("could not be opened after a restart", "Remove latchkey.kms.type=memory");
 
-    assertThat(deploy("DEVCONTAINER", 0, FILE)).contains("Keyset orders: loaded from the store");
+    assertThat(deploy("DEVCONTAINER", 0, FILE, directory))
+        .contains("Keyset orders: loaded from the store");
   }
 
   @Test
