@@ -217,7 +217,8 @@ class AddToScriptTests {
   void namesAMilestoneThatIsNotReleased() {
     assertThat(Page.of("CHANGELOG.md").text())
         .as("next_milestone in add-to follows the last milestone of the changelog")
-        .containsIgnoringWhitespaces("Milestones 1 to %s:".formatted(Long.parseLong(MILESTONE) - 1));
+        .containsIgnoringWhitespaces(
+            "Milestones 1 to %s:".formatted(Long.parseLong(MILESTONE) - 1));
   }
 
   private String version() throws IOException {
