@@ -58,7 +58,7 @@ class KilledRuns {
   @Test
   void resumesAtAnIdOfBytes() throws Exception {
     Notes notes = notes(List.of(Notes.inMySql("killed_bytes")), NoteWithUuid.class);
-    fill(notes, "binary(16)", "unhex(md5(%s))", "varbinary(200)");
+    fill(notes, "binary(16)", "unhex(left(sha2(%s, 256), 32))", "varbinary(200)");
     resumeInBothVersions(notes);
   }
 
