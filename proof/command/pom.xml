@@ -25,6 +25,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- CommandComparison runs the Maven plugin on this class path. -->
+      <groupId>org.codehaus.plexus</groupId>
+      <artifactId>plexus-utils</artifactId>
+      <version>3.6.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-command</artifactId>
       <version>${project.version}</version>
