@@ -17,7 +17,7 @@ record Command(String text) {
 
   private static final Pattern BEGINNING =
       Pattern.compile(
-          "\\(?((mvn|gradle|\\./gradlew|java|latchkey|curl|vault|bao|aws|psql|git|python3|openssl"
+          "\\(?((mvn|gradle|\\./gradlew|java|latchkey|\\.\\.?/latchkeyw|curl|vault|bao|aws|psql|git|python3|openssl"
               + "|docker|kubectl|cat|echo|pkcs11-tool|softhsm2-util) |-D|"
               + POSIX_BEGINNING
               + ")");

@@ -265,7 +265,7 @@ class DocumentationTests {
   @Test
   void readmeShowsTheProductBeforeTheTwoCommands() throws IOException {
     String readme = Page.of("README.md").text();
-    assertThat(readme.substring(0, readme.indexOf("mvn ")))
+    assertThat(readme.substring(0, readme.indexOf("./add-to ")))
         .containsSubsequence("=${vault@", "@RotatingKey(", "rotation-page.png");
     assertThat(readme.lines().filter(line -> line.startsWith("    mvn ")).limit(2))
         .satisfiesExactly(

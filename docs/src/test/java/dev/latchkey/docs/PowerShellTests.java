@@ -55,6 +55,7 @@ class PowerShellTests {
         "mvn -Dx.y=\"a b\" verify",
         "mvn -Dtest=A,B test",
         "mvn -Ddirectory=$HOME test",
+        "./latchkeyw secret put @a",
         "curl -d @body.json localhost"
       })
   void refusesMissingQuotesWhereverTheCommandIs(String command) {

@@ -24,7 +24,12 @@ public final class DocumentedOutput {
     String whole = Files.readString(file);
     String text = parts.length == 1 ? whole : section(whole, parts[1]);
     assertThat(BLOCK.matcher(text).results()).hasSameSizeAs(outputs);
-    Iterator<String> next = Stream.of(outputs).map(DocumentedOutput::forReaders).iterator();
+    Iterator<String> next =
+        Stream.of(outputs)
+            .map(DocumentedOutput::forReaders)
+            .map(
+                each -> each.replace("    latchkey ", "    ./latchkeyw ")) // as the guides start it
+            .iterator();
     String expected =
         BLOCK
             .matcher(text)

@@ -179,7 +179,7 @@ class SecretCommandIntegrationTests {
   /** Who moves without it loses the secrets that other systems know. */
   private static String[] documentedMove() throws IOException {
     String page = Files.readString(Path.of("../../docs/stores/moving.md"));
-    Matcher command = Pattern.compile("`latchkey (secret copy .*?)`").matcher(page);
+    Matcher command = Pattern.compile("`\\./latchkeyw (secret copy .*?)`").matcher(page);
     assertThat(command.find()).isTrue();
     return command.group(1).split(" ");
   }

@@ -71,6 +71,7 @@ class ClinicIntegrationTests {
     Page page = Page.of("secrets/migrate.md");
     append(page.properties().replace("https://vault.example.org:8200", vault.uri().toString()));
 
+    assertThat(type(page.next(), ofOperator).out()).contains("plaintext secret");
     assertThat(type(page.next(), ofOperator).out()).contains("Nothing was changed");
     List<String> policies = Terminal.advisedBy(type(page.next(), ofOperator));
     assertThat(policies).filteredOn(each -> each.contains("policy write")).hasSize(1);
@@ -173,6 +174,7 @@ class ClinicIntegrationTests {
       String text =
           Files.readString(Path.of("../../docs", name))
               .replaceFirst("(?s)\n## From another library\n.*", "")
+              .replace("./latchkeyw ", "latchkey ")
               .replaceAll("\\bshop\\b", "clinic")
               .replaceAll("\\bprod\\b", "postgres");
       return new Page(

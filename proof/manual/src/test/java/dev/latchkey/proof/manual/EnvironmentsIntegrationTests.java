@@ -90,8 +90,8 @@ class EnvironmentsIntegrationTests {
     JdbcClient.create(database("staging")).sql("delete from customer").update();
     for (String line :
         List.of(
-            "latchkey policy --profiles staging | vault policy write shop-staging -",
-            "latchkey check --profiles prod")) {
+            "./latchkeyw policy --profiles staging | vault policy write shop-staging -",
+            "./latchkeyw check --profiles prod")) {
       guide.printed.getBuffer().setLength(0);
       guide.type(line, "staging");
       assertThat(guide.printed.toString())

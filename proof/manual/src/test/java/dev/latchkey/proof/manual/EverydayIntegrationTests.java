@@ -166,7 +166,7 @@ class EverydayIntegrationTests {
     // exits with 4, because this application has never written a backup
     assertThat(machine.type("java -jar shop.jar --spring.profiles.active=prod " + status, 4))
         .contains("used by 0 rows of customer.email", "--decrypt --migration", "key-not-backed-up");
-    type(firstMatch("latchkey encrypt-column [^`]*", steps).replace("FILE", "decrypt.sql"));
+    type(firstMatch("\\./latchkeyw encrypt-column [^`]*", steps).replace("FILE", "decrypt.sql"));
   }
 
   private static String firstMatch(String pattern, String text) {

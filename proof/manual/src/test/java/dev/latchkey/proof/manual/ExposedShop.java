@@ -96,7 +96,7 @@ final class ExposedShop implements AutoCloseable {
         """
             .formatted(postgres.url(), user));
     latchkey(
-        "latchkey backup keygen --private-key ~/offline.json --public-key src/main/resources/backup-key.json",
+        "./latchkeyw backup keygen --private-key ~/offline.json --public-key src/main/resources/backup-key.json",
         "");
   }
 
@@ -104,7 +104,7 @@ final class ExposedShop implements AutoCloseable {
     sql.sql(Page.of("stores/database.md").section("Create the table").first("sql")).update();
     configure(
         "latchkey.sealed-file=classpath:prod.sealed\nlatchkey.store.type=jdbc\nlatchkey.kms.type=master-key");
-    latchkey("latchkey secret keygen --profiles prod --key-file ~/shop-prod.key", "");
+    latchkey("./latchkeyw secret keygen --profiles prod --key-file ~/shop-prod.key", "");
     giveMasterKeys("shop-prod.key");
   }
 
@@ -118,8 +118,8 @@ final class ExposedShop implements AutoCloseable {
   }
 
   void goLive() throws IOException {
-    latchkey("latchkey secret put secret/shop/prod password --profiles prod", PASSWORD);
-    latchkey("latchkey secret put secret/shop/prod payments-key --profiles prod", "c4nary-old");
+    latchkey("./latchkeyw secret put secret/shop/prod password --profiles prod", PASSWORD);
+    latchkey("./latchkeyw secret put secret/shop/prod payments-key --profiles prod", "c4nary-old");
     deploy("--spring.jpa.hibernate.ddl-auto=create-only");
   }
 
@@ -228,14 +228,14 @@ final class ExposedShop implements AutoCloseable {
       String[] variable = words.remove(0).split("=", 2);
       variables.put(variable[0], variable[1]);
     }
-    assertThat(words.remove(0)).isEqualTo("latchkey");
+    assertThat(words.remove(0)).isEqualTo(Machine.LAUNCHER);
     words.add("--project=" + directory);
     StringWriter out = new StringWriter();
     InputStream before = System.in;
     System.setIn(new ByteArrayInputStream(answer.getBytes(UTF_8)));
     try (PrintWriter both = new PrintWriter(out)) {
       int code =
-          new Invocation(Launcher.of("latchkey"), variables)
+          new Invocation(Launcher.of(Machine.LAUNCHER), variables)
               .run(LatchkeyCommand.class, both, both, words.toArray(String[]::new));
       assertThat(code).as("%s%n%s", line, out).isZero();
     } finally {

@@ -27,8 +27,6 @@ class GettingStartedIntegrationTests {
 
   private static final String PASSWORD = "Tq7vKp2mXw9zLr4d";
 
-  private static final String GOAL = "mvn -q latchkey:";
-
   private static final String RUN = "mvn -q spring-boot:run";
 
   /** Shows what the application's code sees in the column. */
@@ -133,17 +131,8 @@ class GettingStartedIntegrationTests {
               .replaceFirst(" \"-Dspring-boot.run.arguments=(.*)\"", "$1");
       return shop.start(arguments.isEmpty() ? List.of() : List.of(arguments.split(" ", -1)));
     }
-    if (command.startsWith(GOAL)) {
-      List<String> words =
-          Stream.of(command.substring(GOAL.length()).replace("\"", "").split(" ", -1))
-              .map(word -> word.replace("-Dapply", "--apply"))
-              .toList();
-      return shop.latchkey(
-          words.stream().filter(word -> word.startsWith("-D")).toList(),
-          Stream.concat(
-                  words.stream().filter(word -> !word.startsWith("-D")),
-                  Stream.of("--class-path", System.getProperty("java.class.path"))) // as each goal
-              .toList());
+    if (command.contains(Machine.LAUNCHER)) {
+      return shop.latchkey(command);
     }
     assertThat(command).startsWith("curl ").contains(" localhost:8080/");
     return shop.outputOf(

@@ -110,14 +110,14 @@ class GoToProductionIntegrationTests {
         laptop.variables.put(MASTER_KEY, masterKey(profile).toString());
       }
       String options = " --profiles " + profile;
-      assertThat(guide.latchkey("latchkey secret list secret" + options).lines())
+      assertThat(guide.latchkey("./latchkeyw secret list secret" + options).lines())
           .filteredOn(each -> !each.startsWith("secret/latchkey/"))
           .containsExactlyInAnyOrderElementsOf(
               (isSealed ? List.of(profile) : environments)
                   .stream().map("secret/shop/"::concat).toList());
       assertThat(
               guide
-                  .latchkey("latchkey secret get --reveal secret/shop/" + profile + options)
+                  .latchkey("./latchkeyw secret get --reveal secret/shop/" + profile + options)
                   .lines())
           .containsExactlyInAnyOrder(
               "JWT_SECRET: " + tokenSecret(profile),

@@ -103,16 +103,16 @@ final class GuideReader {
   void type(String line, String profile) throws Exception {
     if (line.startsWith("mvn ")) {
       project.build();
-    } else if (line.startsWith("latchkey init ")) {
+    } else if (line.startsWith("./latchkeyw init ")) {
       init(line, profile);
     } else if (line.startsWith("docker ")) {
       pipeVariables(line.split(" \\| ", 2));
-    } else if (line.startsWith("latchkey check ") && !ofOperator.isEmpty()) {
+    } else if (line.startsWith("./latchkeyw check ") && !ofOperator.isEmpty()) {
       operate("", profile);
       machine.variables.put(SECRET_ID, secretId(profile).toString());
       latchkey(line);
       machine.variables.remove(SECRET_ID);
-    } else if (line.startsWith("latchkey ")) {
+    } else if (line.startsWith("./latchkeyw ")) {
       String[] saving = line.split(" --migration ", 2);
       boolean isSaved = saving.length > 1 && Files.exists(machine.directory.resolve(saving[1]));
       String[] pipe = (isSaved ? saving[0] : line).split(" \\| ", 2);
@@ -142,7 +142,7 @@ final class GuideReader {
     for (String each : latchkey(line + " " + answers).lines().toList()) {
       if (each.matches(" {4,}<.*")) {
         dependencies.append(each);
-      } else if (each.matches(" {4}(vault|latchkey policy) .*") && done.add(each)) {
+      } else if (each.matches(" {4}(vault|\\./latchkeyw policy) .*") && done.add(each)) {
         ofOperator.add(each.strip().replaceFirst(" --project \\S+", ""));
       }
     }
@@ -173,15 +173,15 @@ final class GuideReader {
 
   /** Runs the command in this process, which saves seconds each time. */
   String latchkey(String line) {
-    List<String> words =
-        new ArrayList<>(List.of(line.substring("latchkey ".length()).split(" ", -1)));
+    List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+    assertThat(words.remove(0)).isEqualTo(Machine.LAUNCHER);
     words.replaceAll(
         word -> word.startsWith("src/") ? machine.directory.resolve(word).toString() : word);
     words.replaceAll(word -> word.startsWith("~/") ? home() + word.substring(1) : word);
     words.add("--project=" + machine.directory);
     StringWriter output = new StringWriter();
     int code =
-        new Invocation(Launcher.of("latchkey"), machine.variables)
+        new Invocation(Launcher.of(Machine.LAUNCHER), machine.variables)
             .run(
                 LatchkeyCommand.class,
                 new PrintWriter(output),

@@ -19,10 +19,13 @@ import org.awaitility.Awaitility;
 import org.springframework.web.client.RestClient;
 
 /**
- * A POSIX shell with a home of its own, in which {@code java}, {@code latchkey} and {@code vault}
- * work.
+ * A POSIX shell with a home of its own, in which {@code java}, {@code latchkey}, {@code
+ * ./latchkeyw} and {@code vault} work.
  */
 final class Machine implements AutoCloseable {
+
+  /** How the guides start the command. Here, it starts no build to find its libraries. */
+  static final String LAUNCHER = "./latchkeyw";
 
   final Path directory;
   final Map<String, String> variables = new HashMap<>();
@@ -38,13 +41,23 @@ final class Machine implements AutoCloseable {
     this.directory = Files.createDirectories(home.resolve("shop"));
     Path bin = Files.createDirectory(home.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("vault"), BaoServer.binary().toAbsolutePath());
-    install(
-        "latchkey",
-        "exec %s \"$@\"\n"
-            .formatted(
-                words(JavaProcess.of("-Duser.home=" + home, LatchkeyCommand.class.getName()))));
+    installCommand("latchkey", "latchkey");
+    installCommand("latchkeyw", LAUNCHER);
+    // the same text on each machine, so that a commit can contain it
+    Path launcher =
+        Files.writeString(directory.resolve("latchkeyw"), "#!/bin/sh\nexec latchkeyw \"$@\"\n");
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
     variables.put("HOME", home.toString());
     variables.put("PATH", bin + ":" + System.getenv("PATH"));
+  }
+
+  private void installCommand(String name, String advised) throws IOException {
+    ProcessBuilder java =
+        JavaProcess.of(
+            "-Duser.home=" + home,
+            "-Dlatchkey-command.launcher=" + advised,
+            LatchkeyCommand.class.getName());
+    install(name, "exec %s \"$@\"\n".formatted(words(java)));
   }
 
   /** Writes the script again for each line, since a class archive may have become ready. */

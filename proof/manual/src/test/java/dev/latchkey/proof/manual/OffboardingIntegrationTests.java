@@ -365,7 +365,10 @@ class OffboardingIntegrationTests {
             .toList();
     operator =
         new VaultOperator(
-            vault, shell, shop.latchkey("latchkey policy operator --profiles prod", ""), keysets);
+            vault,
+            shell,
+            shop.latchkey("./latchkeyw policy operator --profiles prod", ""),
+            keysets);
     return vault.server;
   }
 

@@ -92,7 +92,7 @@ class SeveralApplicationsIntegrationTests {
     build.stop();
     build.machine.variables.put("LATCHKEY_MASTER_KEY_FILE", build.home + "/web-prod.key");
     for (String each : NAMES) {
-      build.latchkey(each, "latchkey secret rekey --profiles prod --key-file ~/new-prod.key", 0);
+      build.latchkey(each, "./latchkeyw secret rekey --profiles prod --key-file ~/new-prod.key", 0);
       grant(each, "new", "web");
     }
     for (String each : NAMES) {
@@ -239,9 +239,9 @@ class SeveralApplicationsIntegrationTests {
           name, "latchkey.master-key-file=" + Servers.write(home, name, keys.toString()));
       return;
     }
-    String policy = build.latchkey(name, "latchkey policy --profiles prod", 0);
+    String policy = build.latchkey(name, "./latchkeyw policy --profiles prod", 0);
     if (Files.exists(build.resource(name, "application-repair.properties"))) {
-      policy += build.latchkey(name, "latchkey policy --profiles prod,repair", 0);
+      policy += build.latchkey(name, "./latchkeyw policy --profiles prod,repair", 0);
     }
     Files.writeString(home.resolve("policy"), policy);
     String secretId = operate(name, "vault (policy )?write .*");
@@ -309,7 +309,7 @@ class SeveralApplicationsIntegrationTests {
     return GuideReader.withoutVariables(guide.section(section))
         .first("sh")
         .lines()
-        .filter(each -> each.startsWith("latchkey "))
+        .filter(each -> each.startsWith("./latchkeyw "))
         .findFirst()
         .orElseThrow();
   }

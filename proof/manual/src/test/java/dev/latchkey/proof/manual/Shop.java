@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,13 +75,11 @@ final class Shop implements AutoCloseable {
         project.resolve(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /** Runs the command, which the goals of the Maven plugin only call. */
-  String latchkey(List<String> options, List<String> arguments) throws Exception {
-    List<String> line = new ArrayList<>(options);
-    line.add("-Duser.home=" + home);
-    line.add(LatchkeyCommand.class.getName());
-    line.addAll(arguments);
-    return outputOf(JavaProcess.of(line));
+  /** Runs a line with the command, for which the launcher only finds the libraries. */
+  String latchkey(String line) throws Exception {
+    String java =
+        Machine.words(JavaProcess.of("-Duser.home=" + home, LatchkeyCommand.class.getName()));
+    return outputOf(new ProcessBuilder("sh", "-c", line.replace(Machine.LAUNCHER, java)));
   }
 
   String outputOf(ProcessBuilder command) throws Exception {

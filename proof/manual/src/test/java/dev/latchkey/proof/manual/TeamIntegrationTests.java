@@ -326,7 +326,7 @@ class TeamIntegrationTests {
   private void joinTheTeam() throws Exception {
     colleague.pull(author);
     colleague.storeWhatIsMissing(
-        inline(team.section("Work in a team"), "mvn "), secrets("colleague"));
+        inline(team.section("Work in a team"), "./latchkeyw "), secrets("colleague"));
     assertServes(colleague.serve(RUN), "colleague", "none");
     colleague.machine.stop();
   }
@@ -393,7 +393,7 @@ class TeamIntegrationTests {
     for (String each : output.lines().toList()) {
       if (each.startsWith("    vault secrets ")) {
         author.type(each);
-      } else if (each.matches(" {4}(vault|latchkey policy) .*")) {
+      } else if (each.matches(" {4}(vault|\\./latchkeyw policy) .*")) {
         ofOperator.add(each);
       }
     }

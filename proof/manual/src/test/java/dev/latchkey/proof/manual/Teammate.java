@@ -22,7 +22,7 @@ final class Teammate implements AutoCloseable {
 
   private static final String RUN = "mvn -q spring-boot:run";
 
-  private static final Pattern PUT = Pattern.compile("latchkey secret put [^`\n]+");
+  private static final Pattern PUT = Pattern.compile("\\./latchkeyw secret put [^`\n]+");
 
   final Path home;
   final Machine machine;
@@ -78,16 +78,12 @@ final class Teammate implements AutoCloseable {
   }
 
   void pull(Teammate author) throws Exception {
+    type("[ -d .git ] || rm latchkeyw"); // a clone gets the script from Git
     type("git init -q && git pull -q --ff-only '%s'".formatted(author.machine.directory));
   }
 
   private String withoutMaven(String line) throws IOException {
-    if (line.startsWith("mvn -q latchkey:")) {
-      return line.replace("mvn -q latchkey:", "latchkey ")
-          .replace("-Dapply", "--apply")
-          .replaceFirst("\"-Dargs=(.*?)\"", "$1")
-          .replaceFirst("(.*) (\"-D.*\")", "JDK_JAVA_OPTIONS=$2 $1");
-    }
+
     if (!line.startsWith("mvn ")) {
       return line;
     }

@@ -187,7 +187,7 @@ final class TwoApplications implements AutoCloseable {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
-        new Invocation(Launcher.of("latchkey"), machine.variables)
+        new Invocation(Launcher.of(Machine.LAUNCHER), machine.variables)
             .run(LatchkeyCommand.class, new PrintWriter(out), new PrintWriter(err), words);
     System.out.printf("%s$ %s%n%s%s", module, line, out, err);
     assertThat(code).as("%s%n%s%s", line, out, err).isEqualTo(expectedCode);

@@ -207,7 +207,7 @@ class WithoutAPauseIntegrationTests {
       laptop.stop();
     } else if (line.startsWith("java -jar ")) {
       printed.append(server.type(line, 0));
-    } else if (line.matches("latchkey (init|check) .*")) {
+    } else if (line.matches("\\./latchkeyw (init|check) .*")) {
       guide.type(line, "prod");
       printed.append(guide.printed);
     } else if (line.contains("--migration")) {
