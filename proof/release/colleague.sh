@@ -8,6 +8,17 @@ commit() {
   git -C "$author" -c user.name=release -c user.email=release@example.org -c commit.gpgsign=false commit -qm "$1"
 }
 
+# Usage: run_launcher VERSION. With both folders, the launcher prefers Maven.
+run_launcher() {
+  export MAVEN_OPTS=-Dmaven.repo.local=$work/maven-cache GRADLE_USER_HOME=$work/gradle-cache
+  export GRADLE_OPTS=-Dorg.gradle.daemon=false
+  ./latchkeyw --version | grep -F "$1"
+  ./latchkeyw audit --fail-on-findings
+  rm -r .mvn/latchkey
+  ./latchkeyw --version | grep -F "$1"
+  ./latchkeyw audit --fail-on-findings
+}
+
 # Usage: build_as_colleague VERSION. Only Git brings Latchkey to this clone, and converts line ends as on Windows.
 build_as_colleague() {
   local jar
@@ -17,6 +28,7 @@ build_as_colleague() {
     cd "$colleague" || exit
     "${maven[@]}" "-Dmaven.repo.local=$work/maven-cache" --strict-checksums package latchkey:audit -DfailOnFindings
     gradle --quiet --no-daemon --gradle-user-home "$work/gradle-cache" bootJar latchkey "--args=audit --fail-on-findings"
+    [[ ! -f latchkeyw ]] || run_launcher "$1"
   )
   for jar in target/shop-maven-1.jar build/libs/shop-gradle.jar; do
     unzip -Z1 "$colleague/$jar" "BOOT-INF/lib/latchkey-core-$1.jar"

@@ -23,12 +23,14 @@ fill_folder() {
   rm -rf "$3/dev/latchkey"
   mv "$staged" "$3/dev/latchkey"
   sed "s/@latchkey@/$2/" "$lines/latchkey.gradle" >"$3/latchkey.gradle"
+  cp "$lines/latchkeyw.gradle" "$lines/latchkeyw" "$3"
   # Projects ignore *.jar, convert line ends, or send jars to Git LFS. Each would break the build of another clone.
   echo '!*' >"$3/.gitignore"
   echo '* -text -filter linguist-vendored' >"$3/.gitattributes"
   {
     printf '# Latchkey %s\n\n' "$2"
     echo "This Maven repository belongs in .mvn/latchkey or gradle/latchkey. Latchkey's script add-to replaces it."
+    echo "If it has the file latchkeyw, move that launcher to the top of your build, and make it executable."
     for file in pom.xml build.gradle build.gradle.kts; do
       printf '\n## %s\n\n' $file
       build_lines $file "$2"

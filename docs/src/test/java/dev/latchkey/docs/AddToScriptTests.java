@@ -83,10 +83,15 @@ class AddToScriptTests {
         .contains("<latchkey.version>" + version + "<", "COPY .mvn .mvn", "external:*")
         .doesNotContain("Warning", "gradle");
 
-    assertThat(run("git -C clone status -s; git -C 'my shop' status -s")).isEqualTo("?? .mvn/\n");
+    assertThat(run("git -C clone status -s; git -C 'my shop' status -s"))
+        .isEqualTo("?? .gitattributes\n?? .mvn/\n?? latchkeyw\n");
     assertThat(directory.resolve("clone/target/" + file + "-bin.zip")).exists();
     commit("my shop");
     assertThat(run("git clone -qc core.autocrlf=true 'my shop' b; diff -r 'my shop/.mvn' b/.mvn"))
+        .isEmpty();
+    assertThat(
+            run(
+                "cmp b/latchkeyw clone/proof/release/lines/latchkeyw; test -x b/latchkeyw || echo no"))
         .isEmpty();
     assertThat(run("ls b/.mvn/latchkey/dev/latchkey/latchkey-command/*").lines())
         .containsExactlyInAnyOrder(file + ".jar", file + ".jar.sha1", file + ".pom");
@@ -133,8 +138,7 @@ class AddToScriptTests {
   @Test
   void printsTheLinesWhenThePomsCannotBeEdited() throws IOException {
     assertThat(run("touch refuse; " + APPLY + "'my shop' --apply; echo exit $?"))
-        .containsSubsequence(
-            "No POM was changed", "<latchkey.version>", "external:*", "unzip", "exit 1");
+        .containsSubsequence("No POM was changed", "<latchkey.version>", "external:*", "exit 1");
   }
 
   @Test
@@ -144,7 +148,7 @@ class AddToScriptTests {
 
     assertThat(run(APPLY + "'my shop' --apply; echo exit $?; git -C 'my shop' status -s"))
         .containsSubsequence("No build file of Gradle was edited", "apply from:")
-        .endsWith("exit 0\n?? gradle/\n");
+        .endsWith("exit 0\n?? .gitattributes\n?? gradle/\n?? latchkeyw\n");
   }
 
   @Test
@@ -166,6 +170,38 @@ class AddToScriptTests {
 
     assertThat(run(ADD)).doesNotContain("Add this line", "The old version is in");
     assertThat(run("cat 'my shop/gradle/latchkey/latchkey.gradle'")).contains(version());
+  }
+
+  @Test
+  void replacesItsOwnLauncherAndAddsTheAttributeOnce() throws IOException {
+    run(
+        "printf '* text=auto' >'my shop/.gitattributes'; "
+            + ADD
+            + "; echo old >>'my shop/latchkeyw'");
+
+    assertThat(run(ADD)).contains("The launcher is").doesNotContain("Warning", "--chmod");
+    assertThat(directory.resolve("my shop/latchkeyw"))
+        .hasSameTextualContentAs(directory.resolve("clone/proof/release/lines/latchkeyw"));
+    assertThat(directory.resolve("my shop/.gitattributes"))
+        .hasContent("* text=auto\n/latchkeyw text eol=lf\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"echo mine >latchkeyw", "mkdir latchkeyw", "ln -s absent latchkeyw"})
+  void leavesAnotherFileWithTheLaunchersName(String command) throws IOException {
+    run("cd 'my shop'; " + command);
+    commit("my shop");
+
+    assertThat(run(ADD + "; echo exit $?; git -C 'my shop' status -s"))
+        .contains("is not Latchkey's launcher", "<latchkey.version>")
+        .endsWith("exit 0\n?? .mvn/\n");
+  }
+
+  @Test
+  void saysWhatKeepsOtherClonesFromRunningTheLauncher() throws IOException {
+    run("cd 'my shop'; git config core.fileMode false; echo 'latchkey?' >.gitignore");
+
+    assertThat(run(ADD)).contains("git add --chmod=+x latchkeyw", "other clones have no command");
   }
 
   @Test
@@ -197,6 +233,7 @@ class AddToScriptTests {
 
     assertThat(run(ADD + "/apps/web")).contains(line);
     assertThat(directory.resolve("my shop/" + folder + "/latchkey/dev")).isNotEmptyDirectory();
+    assertThat(directory.resolve("my shop/latchkeyw")).isExecutable();
     assertThat(run("ls -A 'my shop/apps/web'").lines()).containsExactly(own);
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
+import dev.latchkey.internal.CommandName;
 import dev.latchkey.internal.Printable;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -21,6 +22,8 @@ final class ErrorsPage {
   /** Returns an analysis whose action ends with the name of the page. */
   static FailureAnalysis analysis(String page, String description, String action, Throwable cause) {
     return new FailureAnalysis(
-        Printable.text(description), "%s%n%nSee %s".formatted(Printable.text(action), page), cause);
+        Printable.text(description),
+        "%s%n%nSee %s".formatted(Printable.text(CommandName.ofProjectIn(action)), page),
+        cause);
   }
 }

@@ -326,7 +326,9 @@ class AddToTests {
         "proof/release/folder.sh",
         "proof/release/lines/maven.md",
         "proof/release/lines/gradle.md",
-        "proof/release/lines/latchkey.gradle"
+        "proof/release/lines/latchkey.gradle",
+        "proof/release/lines/latchkeyw",
+        "proof/release/lines/latchkeyw.gradle"
       })
   void copiesNoInsecureAddressIntoAProject(String file) {
     assertThat(Path.of("../..", file))

@@ -24,14 +24,14 @@ public final class Failures {
 
   private Failures() {}
 
-  static void print(Exception ex, PrintWriter err) {
+  static void print(Exception ex, Launcher launcher, PrintWriter err) {
     explained(ex)
         .ifPresentOrElse(
             failure ->
                 err.printf(
                     "%s%n%n%s%n",
                     Printable.text(String.valueOf(failure.getMessage())),
-                    Printable.text(failure.action())),
+                    Printable.text(launcher.namedIn(failure.action()))),
             () -> printWithoutMessages(ex, err));
     err.flush();
   }

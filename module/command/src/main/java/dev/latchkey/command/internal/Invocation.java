@@ -32,7 +32,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables, @Null
         .setErr(err)
         .setExecutionExceptionHandler(
             (ex, failed, parsed) -> {
-              Failures.print(ex, err);
+              Failures.print(ex, launcher, err);
               return ex instanceof InvalidArgumentException
                   ? failed.getCommandSpec().exitCodeOnInvalidInput()
                   : failed.getCommandSpec().exitCodeOnExecutionException();

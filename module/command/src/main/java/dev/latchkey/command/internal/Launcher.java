@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.internal.Shell;
 import java.io.File;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** How the user starts the command, and therefore how advice spells it. */
@@ -22,6 +23,16 @@ public interface Launcher {
     return true;
   }
 
+  /** Names this launcher in advice that says {@code latchkey}, as that of the library does. */
+  default String namedIn(String advice) {
+    return advice;
+  }
+
+  /** What a user must know before the command waits for a secret without a prompt. */
+  default Optional<String> noteBeforeInput() {
+    return Optional.empty();
+  }
+
   /** Creates a launcher for a program that takes its arguments unchanged. */
   static Launcher of(String... program) {
     return arguments -> line(Stream.concat(Stream.of(program), arguments.stream()).toList());
@@ -31,9 +42,7 @@ public interface Launcher {
   static Launcher ofProcess() {
     String script = System.getProperty("latchkey-command.launcher");
     if (script != null) {
-      // PowerShell takes a line that begins with quotes for a text
-      boolean isQuoted = File.separatorChar == '\\' && !quotedForWindows(script).equals(script);
-      return isQuoted ? of("cmd", "/c", "call", script) : of(script);
+      return new Script(script, System.getProperty("latchkey-command.task-project"));
     }
     String jar = System.getProperty("java.class.path", "");
     return jar.endsWith(".jar") && !jar.contains(File.pathSeparator)

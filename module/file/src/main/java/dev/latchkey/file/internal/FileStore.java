@@ -1,5 +1,6 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.internal.CommandName;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
@@ -159,8 +160,9 @@ public final class FileStore implements Connection, StoreOnDisk {
   public void announceForDevelopment() {
     secrets.doNotWarn();
     logger.info(
-        "Using the {} for development. Before you deploy, set up a store for production with `latchkey init`",
-        file);
+        "Using the {} for development. Before you deploy, set up a store for production with {}",
+        file,
+        CommandName.ofProjectIn("`latchkey init`"));
   }
 
   @Override

@@ -86,9 +86,7 @@ public final class AddTo implements Callable<Integer> {
     }
     boolean isShared = Reactor.first(build.top(), "properties/" + Versions.PROPERTY).isPresent();
     console.line(
-        "%nTo try Latchkey, run `mvn latchkey:audit` in %s.%nIn a module that has the BOM, further"
-            + " dependencies of the group dev.latchkey need no version.",
-        isShared ? "your project" : "the application's directory");
+        "%nTo try Latchkey, run `./latchkeyw audit` in the directory of the top POM.%nIn a module that has the BOM, further dependencies of the group dev.latchkey need no version.");
     if (build.all().size() > 1) {
       console.line(
           isShared
