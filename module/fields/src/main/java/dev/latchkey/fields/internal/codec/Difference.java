@@ -38,10 +38,6 @@ record Difference(String path, Weight weight) {
     return weight == Weight.LOSS;
   }
 
-  static boolean isLossOrOmission(@Nullable Difference difference) {
-    return difference != null && difference.weight != Weight.HARMLESS;
-  }
-
   static boolean isLoss(@Nullable Difference difference) {
     return difference != null && difference.changesMeaning();
   }

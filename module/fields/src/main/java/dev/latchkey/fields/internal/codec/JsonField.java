@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * A field of an object that is stored as JSON, with its getter and setter.
@@ -34,6 +35,9 @@ import org.springframework.util.StringUtils;
  * @param parent the field that contains the object; null for the value of an attribute
  */
 record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
+
+  private static final List<Class<? extends Annotation>> HIDING =
+      List.of(JsonIgnoreProperties.class, JsonIncludeProperties.class, JsonSerialize.class);
 
   /** Returns the fields that hold the state of a class's objects. */
   static Stream<JsonField> of(Class<?> owner) {
@@ -84,6 +88,15 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
   boolean isDerived() {
     return annotations(Transient.class).anyMatch(Transient::value)
         || annotations(JsonBackReference.class).findAny().isPresent();
+  }
+
+  /**
+   * Returns whether this field may keep Jackson from parts of its value, which may lead to entities
+   * that are not loaded.
+   */
+  boolean hidesPartsOfContent() {
+    return Stream.concat(Stream.of(field), accessors())
+        .anyMatch(each -> HIDING.stream().anyMatch(each::isAnnotationPresent));
   }
 
   /** Returns whether this field belongs in a ciphertext, even if it is ignored. */

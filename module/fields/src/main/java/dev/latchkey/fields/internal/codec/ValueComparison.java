@@ -3,24 +3,20 @@ package dev.latchkey.fields.internal.codec;
 import static dev.latchkey.fields.internal.codec.Difference.HARMLESS;
 import static dev.latchkey.fields.internal.codec.Difference.LOSS;
 import static dev.latchkey.fields.internal.codec.Difference.isLoss;
-import static dev.latchkey.fields.internal.codec.Difference.isLossOrOmission;
 import static dev.latchkey.fields.internal.codec.Difference.worse;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.Time;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,7 +24,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.StampedLock;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
@@ -164,8 +159,7 @@ final class ValueComparison {
 
   private @Nullable Difference entries(Map<?, ?> saved, Map<?, ?> read) {
     if (!saved.keySet().equals(read.keySet())) {
-      Difference inOrder = inOrder(saved.entrySet(), read.entrySet());
-      return isLossOrOmission(inOrder) ? inAnyOrder(saved.entrySet(), read.entrySet()) : inOrder;
+      return inAnyOrder(saved.entrySet(), read.entrySet());
     }
     Difference worst = null;
     for (Map.Entry<?, ?> each : saved.entrySet()) {
@@ -186,25 +180,20 @@ final class ValueComparison {
     return worst;
   }
 
-  private @Nullable Difference inAnyOrder(Set<?> saved, Set<?> read) {
+  private @Nullable Difference inAnyOrder(Collection<?> saved, Collection<?> read) {
     if (saved.size() != read.size()) {
       return LOSS;
     }
-    Map<@Nullable Object, @Nullable Object> equal = new HashMap<>();
-    read.forEach(each -> equal.put(each, each));
-    Difference worst = null;
-    for (Object each : saved) {
-      Difference best = element(each, equal.get(each));
-      for (Iterator<?> others = read.iterator(); isLossOrOmission(best) && others.hasNext(); ) {
-        Difference other = element(each, others.next());
-        best = isLoss(other) ? best : other;
-      }
-      if (isLoss(best)) {
-        return best;
-      }
-      worst = worse(worst, best);
+    Pairing pairing = new Pairing(saved, read, this::element);
+    if (saved instanceof Set) { // the hash code of a list's element may never end
+      pairing.byEquals();
     }
-    return worst;
+    if (saved.size() > 1
+        && !pairing.isDone()
+        && (current == null || !current.hidesPartsOfContent())) {
+      pairing.byJson(json);
+    }
+    return pairing.finish();
   }
 
   /** Names the type of the element: its key or position could be a secret. */
@@ -298,20 +287,8 @@ final class ValueComparison {
   }
 
   private boolean isReordered(@Nullable Object saved, @Nullable Object read) {
-    if (!(saved instanceof List<?> one && read instanceof List<?> other)) {
-      return false;
-    }
-    List<?> left = new ArrayList<>(other);
-    for (Object each : one) {
-      OptionalInt same =
-          IntStream.range(0, left.size())
-              .filter(i -> !isLoss(compare(each, left.get(i))))
-              .findFirst();
-      if (same.isEmpty()) {
-        return false;
-      }
-      left.remove(same.getAsInt());
-    }
-    return left.isEmpty();
+    return saved instanceof List<?> one
+        && read instanceof List<?> other
+        && !isLoss(inAnyOrder(one, other));
   }
 }

@@ -1,0 +1,145 @@
+package dev.latchkey.fields.internal.codec;
+
+import static dev.latchkey.fields.internal.codec.Difference.isLoss;
+import static dev.latchkey.fields.internal.codec.Difference.worse;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * Gives each saved element of a collection a partner of its own among those that were read back.
+ * Each step looks for the partners that are still missing, and only the last compares an element
+ * with all others. Whether two elements are partners is always up to the comparison.
+ */
+final class Pairing {
+
+  private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Difference> comparison;
+
+  private List<Single> saved = new ArrayList<>();
+  private Collection<?> read;
+  private @Nullable Difference worst;
+
+  /** A saved element without a partner, and how its most likely partner differs. */
+  private record Single(@Nullable Object element, @Nullable Difference loss) {}
+
+  /** Takes two collections of the same size. */
+  Pairing(
+      Collection<?> saved,
+      Collection<?> read,
+      BiFunction<@Nullable Object, @Nullable Object, @Nullable Difference> comparison) {
+    saved.forEach(each -> this.saved.add(new Single(each, null)));
+    this.read = read;
+    this.comparison = comparison;
+  }
+
+  /** Pairs the elements that are equal, and the entries whose keys are. */
+  void byEquals() {
+    by(each -> each instanceof Map.Entry<?, ?> entry ? entry.getKey() : each);
+  }
+
+  /** Pairs the elements that have about the same JSON. */
+  void byJson(ObjectMapper json) {
+    by(
+        each -> {
+          Object content =
+              each instanceof Map.Entry<?, ?> entry
+                  ? Arrays.asList(entry.getKey(), entry.getValue())
+                  : each;
+          try {
+            return hash(json.readTree(json.writeValueAsBytes(content)));
+          } catch (JacksonException ex) {
+            return null; // only the object that contains it knows how to write it
+          }
+        });
+  }
+
+  boolean isDone() {
+    return saved.isEmpty();
+  }
+
+  /** Pairs the remaining elements, and returns the worst difference; null if there is none. */
+  @Nullable Difference finish() {
+    List<@Nullable Object> candidates = new ArrayList<>(read);
+    for (Single each : saved) {
+      if (isLoss(pair(each.element, candidates))) {
+        return worse(each.loss, worse(comparison.apply(each.element, null), Difference.LOSS));
+      }
+    }
+    return worst;
+  }
+
+  private void by(Function<@Nullable Object, @Nullable Object> key) {
+    Map<@Nullable Object, List<@Nullable Object>> groups = new LinkedHashMap<>();
+    for (Object each : read) {
+      groups.computeIfAbsent(key.apply(each), it -> new ArrayList<>(1)).add(each);
+    }
+    List<Single> singles = new ArrayList<>();
+    for (Single each : saved) {
+      List<@Nullable Object> candidates = groups.get(key.apply(each.element));
+      if (candidates == null || candidates.isEmpty()) {
+        singles.add(each);
+      } else {
+        Difference difference = pair(each.element, candidates);
+        if (isLoss(difference)) {
+          singles.add(new Single(each.element, worse(each.loss, difference)));
+        }
+      }
+    }
+    saved = singles;
+    read = singles.isEmpty() ? List.of() : groups.values().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Returns the least difference from a candidate, and removes that candidate unless it is a loss.
+   */
+  private @Nullable Difference pair(@Nullable Object element, List<@Nullable Object> candidates) {
+    int partner = 0;
+    Difference least = comparison.apply(element, candidates.get(0));
+    for (int i = 1; least != null && i < candidates.size(); i++) {
+      Difference other = comparison.apply(element, candidates.get(i));
+      if (other == null || other.weight().compareTo(least.weight()) < 0) {
+        partner = i;
+        least = other;
+      }
+    }
+    if (!isLoss(least)) {
+      candidates.remove(partner);
+      worst = worse(worst, least);
+    }
+    return least;
+  }
+
+  /** Ignores order, since an array may be a set, and what a setter may change in a text. */
+  private static long hash(JsonNode node) {
+    long sum = 0;
+    if (node.isObject()) {
+      for (Map.Entry<String, JsonNode> each : node.properties()) {
+        sum += mix(each.getKey().hashCode() + hash(each.getValue()));
+      }
+    } else if (node.isArray()) {
+      for (JsonNode each : node) {
+        sum += hash(each);
+      }
+    } else {
+      sum = node.asString().strip().toLowerCase(Locale.ROOT).hashCode();
+    }
+    return mix(sum);
+  }
+
+  /** Keeps the sums of similar values apart. */
+  private static long mix(long value) {
+    long spread = (value + 1) * 0x9E3779B97F4A7C15L;
+    return spread ^ (spread >>> 29);
+  }
+}
