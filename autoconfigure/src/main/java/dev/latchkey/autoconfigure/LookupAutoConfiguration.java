@@ -5,8 +5,10 @@ import dev.latchkey.check.internal.UnknownProperties;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.env.internal.raw.SecretBindHandler;
 import dev.latchkey.env.internal.raw.SecretProperties;
+import java.util.Set;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -65,6 +67,18 @@ public final class LookupAutoConfiguration {
           latchkeySecretProperties.contain(data.getPropertySource(), data.getKey(), data.getValue())
               ? data.withSanitizedValue()
               : data;
+    }
+
+    /** A sanitizing function cannot tell where a request begins. */
+    @Bean
+    OperationInvokerAdvisor latchkeyMaskingAdvisor(SecretProperties latchkeySecretProperties) {
+      return (endpoint, type, parameters, invoker) ->
+          Set.of("env", "configprops").contains(endpoint.toLowerCaseString())
+              ? request -> {
+                latchkeySecretProperties.checkNames();
+                return invoker.invoke(request);
+              }
+              : invoker;
     }
   }
 }

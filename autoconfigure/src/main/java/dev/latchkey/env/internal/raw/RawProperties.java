@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -81,8 +82,28 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   private volatile @Nullable Iterable<ConfigurationPropertySource> unwrapped;
 
+  /** The sources with the names that they had at one moment; null to follow their names. */
+  private final @Nullable List<ConfigurationPropertySource> fixed;
+
   public RawProperties(ConfigurableEnvironment environment) {
+    this(environment, null);
+  }
+
+  private RawProperties(
+      ConfigurableEnvironment environment, @Nullable List<ConfigurationPropertySource> fixed) {
     this.environment = environment;
+    this.fixed = fixed;
+  }
+
+  /**
+   * Returns properties that read the names of the sources once, and their values each time. For
+   * each name that a mutable source lacks, Spring Boot would list all its names again.
+   */
+  static RawProperties withCurrentNames(ConfigurableEnvironment environment) {
+    List<ConfigurationPropertySource> sources = new ArrayList<>();
+    ConfigurationPropertySources.from(new RawProperties(environment)).forEach(sources::add);
+    ConfigurationPropertyCaching.get(sources).enable();
+    return new RawProperties(environment, sources);
   }
 
   @Override
@@ -98,8 +119,13 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   /** Returns the sources as Spring Boot binds them, which find a name in any spelling. */
   Iterable<ConfigurationPropertySource> relaxed() {
-    if (!areWrapped()) {
-      return ConfigurationPropertySources.get(environment);
+    return fixed == null && !areWrapped() ? ConfigurationPropertySources.get(environment) : own();
+  }
+
+  /** Returns the sources without ours, and keeps Spring Boot's index of their names. */
+  private Iterable<ConfigurationPropertySource> own() {
+    if (fixed != null) {
+      return fixed;
     }
     if (unwrapped == null) {
       unwrapped = ConfigurationPropertySources.from(this);
@@ -132,7 +158,8 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
   public @Nullable String raw(String name) {
     for (PropertySource<?> source : this) {
       Object value =
-          ConfigurationPropertySources.isAttachedConfigurationPropertySource(source) && areWrapped()
+          ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)
+                  && (fixed != null || areWrapped())
               ? inAnySpelling(name)
               : source.getProperty(name);
       if (value != null) {
@@ -272,8 +299,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     if (imports().isEmpty()) {
       return Optional.empty();
     }
-    return EffectiveProperty.find(
-            ConfigurationPropertyName.adapt(name, '.'), ConfigurationPropertySources.from(this))
+    return EffectiveProperty.find(ConfigurationPropertyName.adapt(name, '.'), own())
         .map(ConfigurationProperty::getSource)
         .map(ConfigurationPropertySource::getUnderlyingSource)
         .filter(ImportedPropertySource.class::isInstance)

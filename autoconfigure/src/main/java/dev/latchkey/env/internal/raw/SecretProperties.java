@@ -10,14 +10,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
@@ -35,6 +31,8 @@ public final class SecretProperties {
   private static final Pattern OF_IMPORTED_KEY =
       Pattern.compile("latchkeykeysets\\w*import(password|sampletoken)");
 
+  private static final Pattern PUNCTUATION = Pattern.compile("[^A-Za-z0-9]+");
+
   private static final List<String> CREDENTIALS =
       List.of(
           "token",
@@ -49,9 +47,10 @@ public final class SecretProperties {
           "pin");
 
   private final ConfigurableEnvironment environment;
-  private final RawProperties properties;
   private final Predicate<String> gaveOut;
   private final Predicate<String> mayHold;
+
+  private volatile @Nullable PropertyNames known;
 
   /**
    * @param gaveOut whether a text is or contains a secret that was resolved before
@@ -60,32 +59,52 @@ public final class SecretProperties {
   public SecretProperties(
       ConfigurableEnvironment environment, Predicate<String> gaveOut, Predicate<String> mayHold) {
     this.environment = environment;
-    this.properties = new RawProperties(environment);
     this.gaveOut = gaveOut;
     this.mayHold = mayHold;
   }
 
-  /** Returns whether a property is masked since it contains a secret. */
+  /**
+   * Returns whether a property is masked since it contains a secret. An endpoint asks this for each
+   * value, so the names of all properties are listed again only if a source is another one or has
+   * another size, or after {@link #checkNames}.
+   */
   public boolean contain(@Nullable PropertySource<?> source, String name, @Nullable Object value) {
     PropertySource<?> raw = source != null ? JasyptWrappers.unwrap(source) : null;
-    return isCredential(name)
-        || value instanceof CharSequence text && isSecretText(text.toString())
-        || raw instanceof ImportedPropertySource
-        || showsCredential(value, raw == null ? null : raw.getProperty(name))
-        || raw != null && leadsToSecret(raw.getProperty(name))
-        || isSecret(ConfigurationPropertyName.adapt(name, '.'))
-        || value != null && mayHold.test(value.toString()) && isSecretInAnySpelling(name);
+    if (raw instanceof ImportedPropertySource
+        || isCredential(name)
+        || value instanceof CharSequence text && isSecretText(text.toString())) {
+      return true;
+    }
+    PropertyNames names = names();
+    Object written = raw == null ? null : raw.getProperty(name);
+    return showsCredential(names, value, written)
+        || leadsToSecret(names, written)
+        || isSecret(names, ConfigurationPropertyName.adapt(name, '.'))
+        || value != null
+            && mayHold.test(value.toString())
+            && anyIsSecret(names, names.atOrAbove(name));
+  }
+
+  /** Notices every change to the names of a source, also one that keeps their number. */
+  public void checkNames() {
+    PropertyNames names = known;
+    if (names != null && !names.areUnchanged()) {
+      known = null;
+    }
   }
 
   /** Returns whether a property is masked since it, or one of its parents, resolves to a secret. */
   boolean contain(ConfigurationPropertyName name) {
-    return isSecret(name) || isSecretInAnySpelling(name.toString());
+    checkNames();
+    PropertyNames names = names();
+    return isSecret(names, name) || anyIsSecret(names, names.atOrAbove(name.toString()));
   }
 
   /** Returns whether a list, map or object is masked since it contains a secret. */
   boolean containBelow(ConfigurationPropertyName name) {
-    String plain = plain(name.toString());
-    return anyIsSecret(each -> each.startsWith(plain));
+    checkNames();
+    PropertyNames names = names();
+    return anyIsSecret(names, names.atOrBelow(name.toString()));
   }
 
   /** Returns whether a value that was bound below a name is masked since it may show a secret. */
@@ -98,47 +117,36 @@ public final class SecretProperties {
     return environment.resolvePlaceholders(property.getValue().toString());
   }
 
-  private boolean isSecret(ConfigurationPropertyName name) {
+  private PropertyNames names() {
+    PropertyNames names = known;
+    if (names == null || !names.fit(environment)) {
+      names =
+          new PropertyNames(
+              environment,
+              name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name));
+      known = names;
+    }
+    return names;
+  }
+
+  private static boolean isSecret(PropertyNames names, ConfigurationPropertyName name) {
     for (ConfigurationPropertyName each = name; !each.isEmpty(); each = each.getParent()) {
-      if (EffectiveProperty.find(each, properties.relaxed())
-          .filter(property -> isImported(property) || leadsToSecret(property.getValue()))
-          .isPresent()) {
+      if (isSecret(
+          names, EffectiveProperty.find(each, names.properties().relaxed()).orElse(null))) {
         return true;
       }
     }
     return false;
   }
 
-  /**
-   * Compares names without brackets, dashes and case: endpoints and validation do not spell the key
-   * of a map as its property does, as in {@code app.clients[Order-Data].password}.
-   */
-  private boolean isSecretInAnySpelling(String name) {
-    return anyIsSecret(plain(name)::startsWith);
+  private static boolean isSecret(PropertyNames names, @Nullable ConfigurationProperty property) {
+    return property != null && (isImported(property) || leadsToSecret(names, property.getValue()));
   }
 
-  private boolean anyIsSecret(Predicate<String> plainName) {
-    for (ConfigurationPropertySource source : properties.relaxed()) {
-      if (source instanceof IterableConfigurationPropertySource names
-          && names.stream()
-              .filter(each -> plainName.test(plain(each.toString())))
-              .map(source::getConfigurationProperty)
-              .anyMatch(
-                  property ->
-                      property != null
-                          && (isImported(property) || leadsToSecret(property.getValue())))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Ends with a dot, so that a name starts with those of its parents only. */
-  private static String plain(String name) {
-    return (name + ".")
-        .replaceAll("[^A-Za-z0-9.\\[\\]]", "")
-        .replaceAll("[.\\[\\]]+", ".")
-        .toLowerCase(Locale.ROOT);
+  private static boolean anyIsSecret(
+      PropertyNames names, Stream<PropertyNames.RelaxedEntry> entries) {
+    return entries.anyMatch(
+        each -> isSecret(names, each.source().getConfigurationProperty(each.name())));
   }
 
   private static boolean isImported(ConfigurationProperty property) {
@@ -146,8 +154,8 @@ public final class SecretProperties {
         && property.getSource().getUnderlyingSource() instanceof ImportedPropertySource;
   }
 
-  private boolean leadsToSecret(@Nullable Object raw) {
-    return raw instanceof CharSequence text && properties.mayLeadToSecret(text.toString());
+  private static boolean leadsToSecret(PropertyNames names, @Nullable Object raw) {
+    return raw instanceof CharSequence text && names.properties().mayLeadToSecret(text.toString());
   }
 
   /** Returns whether text is a secret, or sets a credential as a command line or JSON does. */
@@ -160,24 +168,20 @@ public final class SecretProperties {
    *
    * @param raw the value before jasypt decrypts it
    */
-  private boolean showsCredential(@Nullable Object value, @Nullable Object raw) {
-    List<String> texts =
-        Stream.of(value, raw).filter(Objects::nonNull).map(it -> it.toString().strip()).toList();
-    return StreamSupport.stream(properties.spliterator(), false)
-        .flatMap(this::credentialsIn)
-        .anyMatch(secret -> texts.stream().anyMatch(text -> SecretTexts.shows(text, secret)));
+  private static boolean showsCredential(
+      PropertyNames names, @Nullable Object value, @Nullable Object raw) {
+    for (PropertyNames.Entry credential : names.selected()) {
+      String text = Objects.toString(credential.source().getProperty(credential.name()), "");
+      String secret = names.properties().resolveWithoutLookups(text).strip();
+      if (!secret.isEmpty() && (shows(value, secret) || shows(raw, secret))) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  /** Runs for each value of an endpoint, so a cheap test of the name comes first. */
-  private Stream<String> credentialsIn(PropertySource<?> source) {
-    return Stream.of(
-            source instanceof EnumerablePropertySource<?> all
-                ? all.getPropertyNames()
-                : new String[0])
-        .filter(name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name))
-        .flatMap(name -> Stream.ofNullable(source.getProperty(name)))
-        .map(text -> properties.resolveWithoutLookups(text.toString()).strip())
-        .filter(text -> !text.isEmpty());
+  private static boolean shows(@Nullable Object value, String secret) {
+    return value != null && SecretTexts.shows(value.toString().strip(), secret);
   }
 
   private static boolean isCredential(String name) {
@@ -189,6 +193,6 @@ public final class SecretProperties {
 
   /** Returns the form that all spellings of a name have in common. */
   private static String bare(String name) {
-    return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
+    return PUNCTUATION.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
   }
 }
