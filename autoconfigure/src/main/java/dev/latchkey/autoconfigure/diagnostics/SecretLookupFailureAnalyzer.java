@@ -5,7 +5,10 @@ import dev.latchkey.env.internal.text.SecretLookupException.Failure;
 import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.AbsentSecretException;
+import dev.latchkey.secret.internal.IssuedCredentials;
+import dev.latchkey.store.internal.PutCommand;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +31,8 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
    * Finds a prefix other than that of the store, in a reference or in the location of an import.
    */
   private static final Pattern OF_OTHER_SOURCE = Pattern.compile("(?:^|:)(?!vault@)[\\w-]+@");
+
+  private static final Pattern FIELD_IN_STORE = Pattern.compile("vault@([^#]+)#.+");
 
   private final @Nullable Environment environment;
 
@@ -62,8 +67,24 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
     return ErrorsPage.analysis(
         ErrorsPage.LOOKUPS,
         description.toString(),
-        adviceOnLoss(failures) + action + ofMemory,
+        adviceOnLoss(failures) + action + (ofMemory.isEmpty() ? oneCommand(failures) : ofMemory),
         cause);
+  }
+
+  /** The command finds only the references in properties. */
+  private String oneCommand(List<Failure> failures) {
+    long missing =
+        failures.stream()
+            .filter(it -> it.cause() instanceof AbsentSecretException && it.property() != null)
+            .map(it -> FIELD_IN_STORE.matcher(it.reference()))
+            .filter(it -> it.matches() && IssuedCredentials.howToGet(it.group(1)).isEmpty())
+            .map(Matcher::group)
+            .distinct()
+            .count();
+    return missing > 1 && environment != null
+        ? "%n%nTo type all missing secrets of the configuration files in one step, run `%s`."
+            .formatted(PutCommand.missing(environment))
+        : "";
   }
 
   /** Secrets are read before keysets, so this is the first failure on a store that was emptied. */

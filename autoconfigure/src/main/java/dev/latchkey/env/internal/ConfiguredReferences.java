@@ -12,9 +12,11 @@ import dev.latchkey.secret.SecretReference;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -105,6 +107,22 @@ public record ConfiguredReferences(
   private static boolean isMeantFor(Set<String> prefixes, SecretReference value) {
     return prefixes.contains(value.prefix())
         || (value.path().contains("/") && NearestName.of(value.prefix(), prefixes).isPresent());
+  }
+
+  /**
+   * Returns the names of the properties that contain a lookup, or the path of a rotating secret.
+   */
+  public List<String> properties(SecretReference reference) {
+    ReferenceUses uses = ReferenceUses.in(new RawProperties(environment));
+    return Stream.concat(
+            uses.all().stream()
+                .filter(it -> reference.equals(it.parsed()))
+                .map(ReferenceUse::property),
+            uses.texts().entrySet().stream()
+                .filter(it -> it.getValue().equals(reference.toString()))
+                .map(Map.Entry::getKey))
+        .distinct()
+        .toList();
   }
 
   /** Returns which lookups are polled while the application runs. */

@@ -1,6 +1,7 @@
 package dev.latchkey.store.internal;
 
 import dev.latchkey.internal.Shell;
+import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Locale;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
@@ -24,18 +25,28 @@ public interface PutCommand {
    * before profiles are active.
    */
   static PutCommand of(Environment environment) {
-    return (path, field) -> {
-      String line = PLAIN.line(path, field);
-      String[] profiles = environment.getActiveProfiles();
-      if (profiles.length > 0) {
-        line += Shell.command(" --profiles %s", String.join(",", profiles));
-      }
-      CloudPlatform platform = CloudPlatform.getActive(environment);
-      if (platform != null && platform != CloudPlatform.NONE) {
-        line += " --cloud-platform " + platform.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      }
-      return line;
-    };
+    return (path, field) -> PLAIN.line(path, field) + options(environment);
+  }
+
+  /** Returns the command that prompts for each secret that an application lacks. */
+  static String missing(Environment environment) {
+    return "latchkey secret put --missing"
+        + options(environment)
+        + (EffectiveProperty.text("latchkey.vault.uri", environment).isEmpty()
+            ? ""
+            : " --store vault");
+  }
+
+  private static String options(Environment environment) {
+    String[] profiles = environment.getActiveProfiles();
+    String options =
+        profiles.length > 0 ? Shell.command(" --profiles %s", String.join(",", profiles)) : "";
+    CloudPlatform platform = CloudPlatform.getActive(environment);
+    return platform != null && platform != CloudPlatform.NONE
+        ? options
+            + " --cloud-platform "
+            + platform.name().toLowerCase(Locale.ROOT).replace('_', '-')
+        : options;
   }
 
   /** Returns the command for Vault, whose address may be only in the variables of a server. */

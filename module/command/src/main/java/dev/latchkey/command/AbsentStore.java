@@ -16,6 +16,11 @@ record AbsentStore(PutCommand put) implements SecretSource {
   }
 
   @Override
+  public boolean mayWrite(String path) {
+    return IssuedCredentials.howToGet(path).isEmpty();
+  }
+
+  @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
     return IssuedCredentials.howToGet(path).or(() -> Optional.of(put.advice(path, field)));
   }

@@ -6,12 +6,16 @@ import dev.latchkey.check.internal.ConfigurationCheck;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.check.internal.RequiredLibrary;
+import dev.latchkey.command.NeededSecrets.Answer;
+import dev.latchkey.command.NeededSecrets.Found;
+import dev.latchkey.command.NeededSecrets.Missing;
+import dev.latchkey.command.NeededSecrets.Need;
+import dev.latchkey.command.NeededSecrets.Skipped;
 import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.encryptcolumn.internal.SiblingColumns;
 import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
-import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.ModuleSetup;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
@@ -21,35 +25,26 @@ import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.file.internal.MissingStoreException;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.Modules;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
-import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.LineBreaks;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;
-import dev.latchkey.store.SecretSources;
-import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
 import dev.latchkey.store.internal.DatabaseConnection.MissingTableException;
-import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -85,6 +80,10 @@ final class CheckCommand implements Callable<Integer> {
   private final LineBreaks lineBreaks = new LineBreaks(each -> console.line("WARNING  %s", each));
 
   private final Map<SecretReference, Set<String>> fieldsOfPaths = new HashMap<>();
+
+  /** The missing secrets that {@code secret put --missing} prompts for. */
+  private final Set<SecretReference> toType = new HashSet<>();
+
   private String namespace = "";
   private int skipped;
   private boolean hasDatabaseFailed;
@@ -95,10 +94,7 @@ final class CheckCommand implements Callable<Integer> {
     ConfigurableEnvironment environment = project.readReferences();
 
     namespace = project.applicationNamespace(environment);
-    ConfiguredReferences references =
-        ConfiguredReferences.in(environment)
-            .answeredBy(
-                SecretSources.prefixes(new StoreContext(environment, Clock.systemUTC(), null)));
+    ConfiguredReferences references = NeededSecrets.in(project, environment).references();
     check(
         "properties",
         () -> {
@@ -133,6 +129,7 @@ final class CheckCommand implements Callable<Integer> {
         .howToPackage(it -> Environments.text(it, Environments.onlyFiles(environment)), List.of())
         .ifPresent(warnings::add);
     warnings.forEach(each -> console.line("WARNING  %s", each));
+    adviseOneCommand();
     if (skipped > 0) {
       console.line("Skipped checks: %s", skipped);
     }
@@ -230,11 +227,12 @@ final class CheckCommand implements Callable<Integer> {
       if (secrets != SecretStore.vault) {
         SecretSource source =
             secrets == SecretStore.file
-                ? new AbsentStore(put())
+                ? new AbsentStore(new NeededSecrets(project, references).put())
                 : project.sealed(environment).open(project.advice());
         check(references, List.of(), project.sources(environment, source));
       }
       warnings.forEach(each -> console.line("WARNING  %s", each));
+      adviseOneCommand();
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),
           """
@@ -305,38 +303,18 @@ final class CheckCommand implements Callable<Integer> {
       ConfiguredReferences references,
       List<Connection> connections,
       Function<String, SecretSource> sources) {
-    Predicate<SecretReference> following = references.following();
-    for (SecretReference each : references.lookups()) {
-      boolean isOptional = references.optional().contains(each);
+    NeededSecrets secrets = new NeededSecrets(project, references);
+    for (Need each : secrets.all()) {
+      SecretReference reference = each.configured();
+      Secret secret =
+          new Secret(
+              reference.prefix(), reference.path(), each.rotates(), reference.generate() != null);
       check(
-          each,
-          following.test(each),
+          reference.toString(),
+          new Access(List.of(), List.of(secret)),
           connections,
-          () -> read(each, isOptional, sources.apply(each.prefix())));
+          () -> describe(each, secrets.read(each, sources.apply(reference.prefix()))));
     }
-    for (SecretReference each : references.followed()) {
-      List<String> fields = new ClientFields(references.environment()).of(each);
-      check(each, true, connections, () -> follow(each, fields, sources.apply(each.prefix())));
-    }
-  }
-
-  private String follow(SecretReference reference, List<String> fields, SecretSource source) {
-    if (reference.isHierarchy()) {
-      Optional<SecretValue> ignored = source.readNewest(reference.path()); // says why it cannot be
-    }
-    return fields.isEmpty()
-        ? read(reference, false, source)
-        : fields.stream().map(each -> read(reference.at(each), false, source)).toList().get(0);
-  }
-
-  private void check(
-      SecretReference reference,
-      boolean rotates,
-      List<Connection> connections,
-      Supplier<String> probe) {
-    Secret secret =
-        new Secret(reference.prefix(), reference.path(), rotates, reference.generate() != null);
-    check(reference.toString(), new Access(List.of(), List.of(secret)), connections, probe);
   }
 
   private void check(
@@ -385,68 +363,49 @@ final class CheckCommand implements Callable<Integer> {
 
   private void report(String subject, String problem, String action) {
     if (problems.add(problem + action)) {
-      print("PROBLEM", subject, problem, action);
+      print(console, "PROBLEM", subject, problem, action);
     }
   }
 
   /** What the command cannot reach may still work for the application. */
   private void skip(String subject, String reason, String action) {
     skipped++;
-    print("skipped", subject, reason, action);
+    print(console, "skipped", subject, reason, action);
   }
 
-  private void print(String result, String subject, String text, String action) {
+  static void print(Console console, String result, String subject, String text, String action) {
     console.line("%s  %s: %s", result, subject, text);
     action.lines().forEach(line -> console.line(line.isBlank() ? "" : "         %s", line));
   }
 
-  /** If Vault is unavailable, nothing else can be checked. */
-  private static Optional<SecretValue> ask(SecretReference reference, SecretSource source) {
-    try {
-      return source instanceof SealedSecrets file && file.keys().isEmpty()
-          ? file.readMasked(reference.path(), reference.version())
-          : source.read(reference.path(), reference.version());
-    } catch (StoreUnavailableException ex) {
-      if (reference.prefix().equals(SecretReference.VAULT)) {
-        throw ex;
-      }
-      throw new LatchkeyException(String.valueOf(ex.getMessage()), ex.action(), ex);
-    }
-  }
-
-  /** Reads what startup would read. Leased credentials are revoked. */
-  private String read(SecretReference reference, boolean isOptional, SecretSource source) {
-    if (new MissingProviders(project.resources()).lacks(source)) {
-      skip(
-          reference.toString(),
-          "The command has no source for this prefix",
-          Modules.of(reference.prefix() + "@")
-              .map(
-                  "Add %s to the dependencies of the Maven plugin, or use the launcher."::formatted)
-              .orElse(""));
+  private String describe(Need need, Answer answer) {
+    SecretReference reference = need.reference();
+    if (answer instanceof Skipped unknown) {
+      skip(reference.toString(), unknown.reason(), unknown.action());
       return "";
     }
-    Optional<SecretValue> found = ask(reference, source);
-    found.flatMap(SecretValue::lease).ifPresent(source::revoke);
-    found.ifPresent(value -> lineBreaks.examine(reference, value));
-    if (reference.field() == null) {
-      found.ifPresent(value -> fieldsOfPaths.put(reference, value.texts().keySet()));
-    }
-    String field = reference.field();
-    if (found.isPresent() && (field == null || found.get().has(field))) {
-      if (field != null) {
-        String ignored = found.get().get(field); // fails if it has no text
+    if (answer instanceof Missing missing) {
+      if (missing.field() != null) {
+        toType.add(reference.withoutOptions());
       }
-      return found.get().lease().isPresent() ? "grants credentials" : "exists";
+      throw new LatchkeyException(missing.problem(), missing.action());
     }
-    if (reference.generate() != null ? !(source instanceof SealedSecrets) : isOptional) {
-      return isOptional ? "absent, and has a fallback" : generated(reference);
+    if (answer instanceof Found found) {
+      lineBreaks.examine(reference, found.value());
+      if (reference.field() == null) {
+        fieldsOfPaths.put(reference, found.value().texts().keySet());
+      }
+      return found.value().lease().isPresent() ? "grants credentials" : "exists";
     }
-    throw new LatchkeyException(
-        found.isEmpty()
-            ? "%s does not exist".formatted(reference.path())
-            : "%s has no field '%s'".formatted(reference.path(), field),
-        howToWrite(reference, found.isEmpty(), source));
+    return need.isOptional() ? "absent, and has a fallback" : generated(reference);
+  }
+
+  private void adviseOneCommand() {
+    if (toType.size() > 1) {
+      console.line(
+          "To type all %s missing secrets in one step, run `%s`.",
+          toType.size(), project.advice().command("secret", "put", "--missing"));
+    }
   }
 
   /** Other systems may know the value that was generated in development. */
@@ -471,26 +430,5 @@ final class CheckCommand implements Callable<Integer> {
     } catch (LatchkeyException ex) {
       return false; // there is none, or it is in use
     }
-  }
-
-  /** A source knows neither how the command was started nor for which project. */
-  private String howToWrite(SecretReference reference, boolean isNew, SecretSource source) {
-    String path = reference.path();
-    String field = Objects.requireNonNullElse(reference.field(), "name");
-    if (source instanceof SealedSecrets) {
-      return "Seal it: `%s%s`."
-          .formatted(
-              reference.generate() != null ? "openssl rand -hex 32 | " : "",
-              put().line(path, field));
-    }
-    boolean canPut = reference.prefix().equals(SecretReference.VAULT) && source.mayWrite(path);
-    return source
-        .howToWrite(path, field, isNew)
-        .map(text -> canPut ? put().advice(path, field) : text)
-        .orElse("Write it to the %s.".formatted(source.description()));
-  }
-
-  private PutCommand put() {
-    return (path, field) -> project.advice().command("secret", "put", path, field);
   }
 }

@@ -43,6 +43,8 @@ final class SecretCommand {
   private static final String STORE = "vault, sealed or file (the embedded store).";
   private static final String CONFIGURED = STORE + " Default: as configured.";
   private static final String REPLACE = "Replaces values that exist.";
+  private static final String MISSING =
+      "Prompts for each secret that the profiles lack, instead of PATH and FIELD.";
   private static final String KEY_FILE = "New file for the key, outside the project.";
 
   @Command(description = "Creates a master key, and an empty sealed file for it.")
@@ -67,13 +69,30 @@ final class SecretCommand {
   }
 
   @Command(description = "Writes fields of a secret, and prompts for their values.")
-  void put(
+  int put(
       @Mixin Console console,
       @Mixin Project project,
       @Option(names = "--store", description = CONFIGURED) @Nullable SecretStore store,
       @Option(names = "--replace", description = REPLACE) boolean replace,
-      @Parameters(paramLabel = "PATH", description = PATH) String path,
-      @Parameters(paramLabel = "FIELD", arity = "1..*") List<String> fields) {
+      @Option(names = "--missing", description = MISSING) boolean missing,
+      @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = PATH)
+          @Nullable String path,
+      @Parameters(index = "1..*", arity = "0..*", paramLabel = "FIELD")
+          @Nullable List<String> fields) {
+    if (missing) {
+      if (path != null || replace) {
+        throw new InvalidArgumentException(
+            "--missing cannot be combined with a path or with --replace",
+            "It finds the paths in the configuration, and replaces nothing. Remove one of the arguments.");
+      }
+      return new MissingSecrets(project, console, store).put();
+    }
+    if (path == null || fields == null) {
+      throw new InvalidArgumentException(
+          "secret put needs a PATH and a FIELD, or --missing",
+          "Name both, as in `secret/orders-db password`. To type each secret that the application lacks, run `%s`."
+              .formatted(project.advice().command("secret", "put", "--missing")));
+    }
     SecretReference reference = SecretReference.parsePath(SecretReference.VAULT + "@" + path);
     SecretStore chosen = store != null ? store : project.secretStore(project.environment());
     for (String field : fields) {
@@ -86,14 +105,27 @@ final class SecretCommand {
     fields.forEach(field -> values.put(field, typed.next()));
     try (OperatorStore target = open(console, project, chosen, true)) {
       Optional<SecretValue> held = target.secrets().readNewest(reference.path());
-      held.ifPresent(it -> values.putAll(inOtherSpellings(values, it, reference.path(), project)));
       console.line(
           "%s: %s",
-          reference.path(), write(target.secrets(), reference.path(), held, values, replace));
+          reference.path(), add(project, target, reference.path(), held, values, replace));
     }
     for (String field : fields) {
       console.line("  ${%s}", reference.at(field));
     }
+    return 0;
+  }
+
+  /** Adds typed values to those that the path holds, and returns what it has done. */
+  static String add(
+      Project project,
+      OperatorStore target,
+      String path,
+      Optional<SecretValue> held,
+      Map<String, Object> typed,
+      boolean replace) {
+    Map<String, Object> values = new LinkedHashMap<>(typed);
+    held.ifPresent(it -> values.putAll(inOtherSpellings(typed, it, path, project)));
+    return write(target.secrets(), path, held, values, replace);
   }
 
   /** Returns the new values for those stored fields that an import binds to the same property. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -146,12 +147,18 @@ final class MissingFieldsIntegrationTests {
   }
 
   private void type(List<String> commands, String suffix) throws Exception {
-    assertThat(commands).hasSize(2);
-    for (String each : commands) {
+    assertThat(commands).hasSize(3);
+    String all = commands.get(2) + suffix;
+    assertThat(all).startsWith("latchkey secret put --missing");
+    List<String> words = Machine.words(all);
+    assertThat(Run.of(words.subList(1, words.size()).toArray()).out())
+        .contains("db.user (vault@", "db.password (vault@");
+    for (String each : commands.subList(0, 2)) {
       String value = each.contains(" user") ? "shop" : "Zk48qLp2";
       System.setIn(new ByteArrayInputStream(value.getBytes(UTF_8)));
       new Terminal(Map.of()).type(each + suffix);
     }
+    new Terminal(Map.of()).type(all);
   }
 
   private void assertBothFieldsAreRead(String argument) {

@@ -60,7 +60,8 @@ class SecondCloneTests {
     assertThat(home).isDirectoryNotContaining(each -> !each.equals(project.directory()));
     assertThat(project.directory().resolve(".latchkey")).doesNotExist();
     List<String> commands = Terminal.advisedBy(check);
-    assertThat(commands).hasSize(2).allMatch(each -> each.startsWith("latchkey secret put "));
+    assertThat(commands).hasSize(3).allMatch(each -> each.startsWith("latchkey secret put "));
+    assertThat(commands.get(2)).startsWith("latchkey secret put --missing");
     for (String each : commands) {
       typeWithValue(each);
     }

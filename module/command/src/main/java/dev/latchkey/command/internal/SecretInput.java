@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Divides a user's input into secrets, and refuses an input of which a part would be lost. */
-final class SecretInput {
+public final class SecretInput {
 
   /** The terminal of Linux drops the rest of a line after this number of bytes. */
   private static final int LONGEST_TYPED_LINE = 4095;
@@ -44,11 +44,16 @@ final class SecretInput {
 
   /** Prompts for one line for each secret. */
   static List<String> typed(java.io.Console terminal, List<String> names) {
-    return names.stream().map(name -> whole(name, terminal.readPassword("%s: ", name))).toList();
+    return names.stream().map(name -> typed(terminal, name).orElse("")).toList();
   }
 
-  private static String whole(String name, char @Nullable [] typed) {
-    String line = typed == null ? "" : new String(typed);
+  /** Prompts for one line. Returns empty at the end of the input. */
+  public static Optional<String> typed(java.io.Console terminal, String name) {
+    return Optional.ofNullable(terminal.readPassword("%s: ", name))
+        .map(line -> whole(name, new String(line)));
+  }
+
+  private static String whole(String name, String line) {
     if (FIRST_OF_SEVERAL_LINES.matcher(line.strip()).matches()) {
       throw new LatchkeyException(
           "The value of %s has several lines, but a prompt takes one".formatted(name), USE_A_FILE);
