@@ -180,19 +180,22 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       outcome.summary().forEach(each -> console.line("%s", each));
     }
     SiblingColumns.warnings(project).forEach(each -> console.line("%nWarning: %s", each));
+    // with --apply, the exit code is about the rows
+    boolean hasSaved = migration != null && outcome.next() != null && !apply;
     if (!outcome.isDone() && (decrypt || removed != null)) {
       console.line(
-          "%nThe work that is listed above remains to be done%s. Until then, the command exits with 1.",
-          outcome.next() == null ? "" : ", including its statements");
+          "%nThe work that is listed above remains to be done%s.%s",
+          outcome.next() == null ? "" : ", including its statements",
+          hasSaved ? "" : " Until then, the command exits with 1.");
     } else if (!outcome.isDone() && outcome.next() != null && !apply) {
-      explainExitCode(attributes);
+      explainWhatRemains(attributes);
     }
     if (outcome.isDone() && outcome.hasWork() && !apply && !withPause) {
       console.line(
           "%nNothing was changed. Once every instance %s plaintext, run:%n%n    %s",
           decrypt ? "writes" : "accepts", project.advice().with("--apply").again());
     }
-    return outcome.isDone() ? 0 : 1;
+    return outcome.isDone() || hasSaved ? 0 : 1;
   }
 
   /** Without a pause, further columns would change the exit code that scripts rely on. */
@@ -242,7 +245,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       new H2Migration(project, environment, console, writeProperties, changes).save(next, path);
       return;
     }
-    NewMigration.save(next.files(path), changes);
+    NewMigration.save(next.files(path, NewMigration.toolFor(path, project.build())), changes);
     console.line("%nSaved to %s: %s", file, next.purpose());
     if (hasH2Too(environment)) {
       console.line(
@@ -256,13 +259,14 @@ public final class EncryptColumnCommand implements Callable<Integer> {
         && !PoolSetting.URL.in(environment).orElse("").startsWith("jdbc:h2:");
   }
 
-  private void explainExitCode(List<AttributeDescription> attributes) {
-    console.line(
-        "%nThe %s to run on this database. Until then, the command exits with 1.",
-        migration == null ? "statements above still have" : "saved migration still has");
+  private void explainWhatRemains(List<AttributeDescription> attributes) {
     if (migration == null) {
       console.line(
+          "%nThe statements above still have to run on this database. Until then, the command exits with 1.");
+      console.line(
           "If you have already saved the statements as a migration for another environment, deploy that migration here too.");
+    } else {
+      console.line("%nThe saved migration still has to run on this database.");
     }
     if (attributes.stream().anyMatch(each -> !each.refusedMethods().isEmpty())) {
       console.line("Before you deploy, change the repository methods that the report names.");

@@ -1,6 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import static dev.latchkey.command.encryptcolumn.internal.LocationsSetting.PROPERTY;
+import static dev.latchkey.command.encryptcolumn.internal.NewMigration.VERSIONED;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
@@ -10,6 +11,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.fields.internal.rollout.MigrationFile;
+import dev.latchkey.fields.internal.rollout.MigrationFile.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,16 +40,14 @@ record H2Migration(
     boolean writesProperties,
     Changes changes) {
 
-  private static final String VERSIONED = "V\\d.*__.*";
-
   /** Saves the files, and says where they are. */
   void save(MigrationFile migration, Path file) throws IOException {
     Build libraries = project.build();
-    boolean hasLiquibase = libraries.hasInAnyScope("liquibase");
-    if (isForFlyway(file, libraries.hasInAnyScope("flyway"), hasLiquibase)) {
+    Tool tool = NewMigration.toolFor(file, libraries);
+    if (tool == Tool.FLYWAY || (tool == Tool.ANY && isAmongMigrations(file))) {
       saveForFlyway(migration, file, vendor(libraries));
-    } else if (hasLiquibase || shown(file).contains("changelog")) {
-      NewMigration.save(migration.filesForBoth(file), changes);
+    } else if (libraries.hasInAnyScope("liquibase") || shown(file).contains("changelog")) {
+      NewMigration.save(migration.filesForBoth(file, tool), changes);
       console.line("%nSaved to %s: %s", shown(file), migration.purpose());
       console.line(
           "The file has a second changeset for H2. Liquibase runs only the one for its database.");
@@ -55,25 +55,23 @@ record H2Migration(
       Path ofH2 =
           file.resolveSibling(
               String.valueOf(file.getFileName()).replaceFirst("(\\.sql)?$", "-h2.sql"));
-      saveBoth(migration, file, ofH2);
+      saveBoth(migration, tool, file, ofH2);
       console.line(
           "Run the second file after H2's schema, for example at the end of its schema.sql.");
     }
   }
 
-  /** A build can inherit its tool, or have both. Then the file decides. */
-  private static boolean isForFlyway(Path file, boolean hasFlyway, boolean hasLiquibase) {
-    if (hasFlyway != hasLiquibase) {
-      return hasFlyway;
-    }
+  /** Returns whether a file has a name for Flyway, in a directory that exists. */
+  private static boolean isAmongMigrations(Path file) {
     return String.valueOf(file.getFileName()).matches(VERSIONED)
         && Files.isDirectory(requireNonNull(file.getParent()));
   }
 
-  private void saveBoth(MigrationFile migration, Path file, Path ofH2) throws IOException {
+  private void saveBoth(MigrationFile migration, Tool tool, Path file, Path ofH2)
+      throws IOException {
     requireNew(Stream.of(file, ofH2).filter(Files::exists).findFirst());
-    NewMigration.save(migration.files(file), changes);
-    NewMigration.save(migration.filesForH2(ofH2), changes);
+    NewMigration.save(migration.files(file, tool), changes);
+    NewMigration.save(migration.filesForH2(ofH2, tool), changes);
     console.line("%nSaved to %s: %s", shown(file), migration.purpose());
     console.line("Saved to %s: the same migration for H2.", shown(ofH2));
   }
@@ -93,7 +91,7 @@ record H2Migration(
     for (Path directory : Stream.concat(locations.scanned(vendor), chosen).toList()) {
       requireNew(withVersionOf(file, directory));
     }
-    saveBoth(migration, layout.file(), layout.ofH2());
+    saveBoth(migration, Tool.FLYWAY, layout.file(), layout.ofH2());
 
     String location = layout.location();
     if (location != null) {

@@ -74,7 +74,7 @@ class ColumnReportIntegrationTests extends ClubProject {
 
     Run first = save("V1__prepare.sql");
 
-    assertThat(first.code()).isOne();
+    assertThat(first.code()).isZero();
     assertThat(first.out())
         .containsSubsequence(
             "club_member.email: 3 plain, 0 encrypted",
@@ -104,7 +104,8 @@ class ColumnReportIntegrationTests extends ClubProject {
     index(1, "ann@example.com");
     index(2, emails().get(1));
     assertThat(steps()).isEqualTo("3456");
-    assertThat(save("V2__unique.sql").code()).isOne();
+    assertThat(save("V2__unique.sql").code()).isZero();
+    assertThat(Run.in(project, "encrypt-column").code()).isOne();
     migrate();
 
     Run ready = Run.in(project, "encrypt-column");

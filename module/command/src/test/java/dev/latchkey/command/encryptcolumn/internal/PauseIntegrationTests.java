@@ -9,6 +9,7 @@ import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,10 +18,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.core.NativeQuery;
 import org.postgresql.core.Parser;
@@ -300,6 +303,37 @@ class PauseIntegrationTests extends ClubProject {
         .doesNotContain("Keep writes");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "org.flywaydb:flyway-core, sql/encrypt.sql, false",
+    "org.flywaydb:flyway-core, db/migration/V2__encrypt.sql --with-h2, false",
+    "org.example:other, db/migration/V2__encrypt.sql, false",
+    "org.liquibase:liquibase-core, db/migration/V2__encrypt.sql, true",
+    "org.liquibase:liquibase-core, changes/encrypt.sql --with-h2, true",
+    "org.example:other, changes/V2__encrypt.sql, true"
+  })
+  void savesAFileThatSpeaksOnlyOfItsToolAndOfThePause(
+      String dependency, String arguments, boolean isForLiquibase) throws IOException {
+    createMembers();
+    Files.writeString(project.resolve("build.gradle"), "implementation '%s'".formatted(dependency));
+
+    Run run =
+        Run.in(project, ("encrypt-column --with-pause --migration " + arguments).split(" ", -1));
+
+    assertThat(run.code()).as("%s", run).isZero();
+    try (Stream<Path> files = Files.walk(project)) {
+      assertThat(files.filter(it -> it.toString().endsWith(".sql")))
+          .isNotEmpty()
+          .allSatisfy(
+              it -> {
+                String text = Files.readString(it);
+                assertThat(text).doesNotContainPattern("(?i)-- \\d|step \\d");
+                assertThat(text.startsWith("-- liquibase formatted sql")).isEqualTo(isForLiquibase);
+                assertThat(text.contains("-- changeset")).isEqualTo(isForLiquibase);
+              });
+    }
+  }
+
   @Test
   void summarizesWhatTheSavedMigrationLeavesToDo() throws IOException {
     createMembers();
@@ -308,7 +342,7 @@ class PauseIntegrationTests extends ClubProject {
 
     Run run = saveWithPause();
 
-    assertThat(run.code()).isOne();
+    assertThat(run.code()).isZero();
     assertThat(run.out())
         .containsSubsequence(
             "Saved to",

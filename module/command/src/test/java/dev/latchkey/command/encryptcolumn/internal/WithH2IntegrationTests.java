@@ -63,11 +63,11 @@ class WithH2IntegrationTests extends ClubProject {
 
     Run run = run("--with-pause", "--write-properties", "--with-h2", "--migration", SECOND);
 
-    assertThat(run.code()).isOne();
+    assertThat(run.code()).isZero();
     assertThat(run.out())
         .contains("V2__encrypt.sql: the migration that prepares the tables for encryption.")
-        .contains(
-            "The saved migration still has to run on this database. Until then, the command exits with 1.");
+        .contains("The saved migration still has to run on this database.")
+        .doesNotContain("exits with 1");
     assertThat(project.resolve(SECOND)).doesNotExist();
     migrateBoth();
     assertRejectsOnlyEqualIndexes("email_index");

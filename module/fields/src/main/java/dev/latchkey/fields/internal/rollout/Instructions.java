@@ -34,7 +34,12 @@ final class Instructions {
 
   /** Adds statements that can be saved. */
   void migration(MigrationFile file, boolean isHeldBack) {
-    script(file.heading(), file.script());
+    migration("", file, isHeldBack);
+  }
+
+  /** Does the same under a number that only the report needs, where further steps follow. */
+  void migration(String number, MigrationFile file, boolean isHeldBack) {
+    script(number + file.heading(), file.script());
     if (!hasMigration && !file.script().isEmpty()) {
       hasMigration = true;
       next = isHeldBack ? null : file;

@@ -28,27 +28,24 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
     };
   }
 
-  /**
-   * Returns the lines of each file to save, so that Flyway, Liquibase and a database's own client
-   * all run the statements.
-   */
-  public Map<Path, List<String>> files(Path file) {
-    return withSettings(file, changeset(""));
+  /** Returns the lines of each file to save. A database's own client can run the migration too. */
+  public Map<Path, List<String>> files(Path file, Tool tool) {
+    return withSettings(file, tool, changeset("", tool));
   }
 
   /** Returns the same for H2's statements. */
-  public Map<Path, List<String>> filesForH2(Path file) {
-    return forH2().withSettings(file, forH2().changeset(" dbms:h2"));
+  public Map<Path, List<String>> filesForH2(Path file, Tool tool) {
+    return forH2().withSettings(file, tool, forH2().changeset(" dbms:h2", tool));
   }
 
   /** Returns a changelog with the statements of both databases, of which Liquibase runs one set. */
-  public Map<Path, List<String>> filesForBoth(Path file) {
-    List<String> lines = changeset(" dbms:!h2");
+  public Map<Path, List<String>> filesForBoth(Path file, Tool tool) {
+    List<String> lines = changeset(" dbms:!h2", tool);
     if (!ofH2.isEmpty()) {
       lines.add("");
-      lines.addAll(forH2().changeset(" dbms:h2"));
+      lines.addAll(forH2().changeset(" dbms:h2", tool));
     }
-    return withSettings(file, lines);
+    return withSettings(file, tool, lines);
   }
 
   private MigrationFile forH2() {
@@ -59,23 +56,25 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
         List.of());
   }
 
-  private List<String> changeset(String databases) {
+  private List<String> changeset(String databases, Tool tool) {
     boolean isBlock = script.statements().size() == 1 && script.statements().get(0).contains(";");
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "-- changeset latchkey:"
-            + id
-            + (script.needsAutoCommit() ? " runInTransaction:false" : "")
-            + (isBlock ? " splitStatements:false" : "")
-            + databases);
+    if (tool != Tool.FLYWAY) {
+      lines.add(
+          "-- changeset latchkey:"
+              + id
+              + (script.needsAutoCommit() ? " runInTransaction:false" : "")
+              + (isBlock ? " splitStatements:false" : "")
+              + databases);
+    }
     lines.add("-- " + heading);
     script.effects().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
     script.statements().forEach(each -> lines.add(each + ";"));
     return lines;
   }
 
-  private Map<Path, List<String>> withSettings(Path file, List<String> changesets) {
-    List<String> lines = new ArrayList<>(List.of(FORMAT));
+  private Map<Path, List<String>> withSettings(Path file, Tool tool, List<String> changesets) {
+    List<String> lines = new ArrayList<>(tool == Tool.FLYWAY ? List.of() : List.of(FORMAT));
     lines.addAll(changesets);
     List<String> ofFlyway = new ArrayList<>();
     if (script.needsAutoCommit()) {
@@ -85,9 +84,17 @@ public record MigrationFile(String id, String heading, Script script, List<Strin
       ofFlyway.add("placeholderReplacement=false");
     }
     Map<Path, List<String>> files = new LinkedHashMap<>(Map.of(file, lines));
-    if (!ofFlyway.isEmpty()) {
+    if (!ofFlyway.isEmpty() && tool != Tool.LIQUIBASE) {
       files.put(file.resolveSibling(file.getFileName() + ".conf"), ofFlyway);
     }
     return files;
+  }
+
+  /** What runs a migration. A file has only the settings that its tool reads. */
+  public enum Tool {
+    FLYWAY,
+    LIQUIBASE,
+    /** The tool is not known, so the file works with both. */
+    ANY
   }
 }

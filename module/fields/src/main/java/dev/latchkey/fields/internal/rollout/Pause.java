@@ -37,7 +37,7 @@ record Pause(
     Environment environment) {
 
   private static final String HEADING =
-      "1 to 3. Scale the application to zero first: no older instance may run once these have run. After that, a rollback needs the way back in Latchkey's docs/fields/existing-rows.md.";
+      "Scale the application to zero first: no older instance may run once these have run. After that, a rollback needs the way back in Latchkey's docs/fields/existing-rows.md.";
 
   private static final String NEW_STORE =
       "These statements also create the table of the keysets. If it has existed before, restore it instead: new keys do not decrypt your data. If another user runs migrations, `latchkey policy` prints the grant for the application.";

@@ -79,7 +79,7 @@ final class RolloutPlan {
   }
 
   private void alterInPause(Pause pause) {
-    steps.migration(pause.migration(), pause.isHeldBack());
+    steps.migration("1 to 3. ", pause.migration(), pause.isHeldBack());
     List<String> runs =
         all()
             .flatMap(TablePlan::alteredIndexes)
