@@ -141,16 +141,19 @@ final class FileStoreProvider implements StoreProvider {
       return FileStore.openExisting(directory.used(), properties.keyPath(), host, context.clock());
     }
     directory.warnOfHiddenStore();
-    if (ProcessPurpose.in(context.environment()) != Purpose.SERVICE) {
-      return openForAction(directory.used(), properties.keyPath(), context);
-    }
+    boolean isAction = ProcessPurpose.in(context.environment()) != Purpose.SERVICE;
     boolean isDevelopment = isDevelopment(context);
-    if (!isDevelopment && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
+    if (!isAction
+        && !isDevelopment
+        && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
       requireSafe(
           new NewStore(directory.used(), properties.keyPath(), host, context.environment()),
           context);
     }
-    FileStore store = openForService(directory.used(), properties.keyPath(), context);
+    FileStore store =
+        isAction
+            ? openForAction(directory.used(), properties.keyPath(), context)
+            : openForService(directory.used(), properties.keyPath(), context);
     if (isDevelopment && !context.environment().containsProperty("latchkey.store.type")) {
       store.announceForDevelopment();
     }

@@ -164,6 +164,23 @@ final class DirectoryChoiceTests {
   }
 
   @ParameterizedTest
+  @CsvSource({"dev, false", "prod, true"})
+  void warnsAnActionOfTheLocalStoreOnlyOutsideOfDevelopment(
+      String profile, boolean warns, CapturedOutput output) throws Exception {
+    Class<?> main = compile(shop, "target/classes");
+    storeOf(main, shop);
+    environment.setActiveProfiles(profile);
+    ProcessPurpose.set(Purpose.ACTION, environment);
+
+    StoreContext context = contextOf(main);
+    try (Connections ignored = context.connections()) {
+      assertThat(providerIn(shop).secrets(context, true).read("secret/shop", null)).isEmpty();
+    }
+
+    assertThat(output.getAll().contains("local to this machine")).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "prdo"})
   void advisesAnActionToCheckItsProfilesInsteadOfAddingAStore(String profile) {
     environment.setProperty("spring.profiles.active", profile);
