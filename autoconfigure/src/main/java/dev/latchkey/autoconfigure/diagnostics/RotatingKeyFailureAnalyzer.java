@@ -124,7 +124,7 @@ final class RotatingKeyFailureAnalyzer
         "%s, but does not name a %s".formatted(type.getSimpleName(), kind),
         isCopiedFromField(type, point)
             ? "The field has @RotatingKey, the constructor's parameter does not. If Lombok"
-                + " generates the constructor, add this line to lombok.config:%n%n    %s"
+                + " generates the constructor, add this line to lombok.config:%n%n    %s%n%nThen run your build's `clean`, since Gradle does not compile again for a change of that file."
                     .formatted("lombok.copyableAnnotations += " + RotatingKey.class.getName())
             : "Name the %s, as in %s. Configured with %s: %s"
                 .formatted(kind, example, type.getSimpleName(), String.join(", ", names)));

@@ -196,7 +196,8 @@ class RotatingKeyFailureAnalyzerTests {
                 + " keyset",
             "The field has @RotatingKey, the constructor's parameter does not. If Lombok generates"
                 + " the constructor, add this line to lombok.config:\n\n"
-                + "    lombok.copyableAnnotations += dev.latchkey.annotation.RotatingKey"),
+                + "    lombok.copyableAnnotations += dev.latchkey.annotation.RotatingKey\n\n"
+                + "Then run your build's `clean`, since Gradle does not compile again for a change of that file."),
         arguments(
             QualifiedTypo.class,
             "Parameter 'aead' of the constructor of $QualifiedTypo requires the keyset 'oders',"

@@ -217,7 +217,9 @@ class PlaintextTests {
               .isEqualTo(2);
         });
 
-    assertThat(output.getAll()).containsOnlyOnce("Column customer.iban accepts plaintext");
+    assertThat(output.getAll())
+        .containsOnlyOnce("Column customer.iban accepts plaintext")
+        .contains("until the rows are encrypted in every database that it applies to");
   }
 
   @Test

@@ -87,7 +87,7 @@ public final class PlaintextPolicy {
     } else if (warns) {
       logger.warn(
           "Column {} accepts plaintext, so a user who can write the table can forge values."
-              + " Once no plaintext is left, remove {}",
+              + " Keep {} until the rows are encrypted in every database that it applies to, including production. Then remove it",
           column,
           modes.of(column) != null
               ? MODES + "." + column
