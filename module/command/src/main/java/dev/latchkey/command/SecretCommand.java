@@ -188,7 +188,9 @@ final class SecretCommand {
       SecretValue secret = source.call(backend -> read(backend, path, reveal, project));
       secret
           .values()
-          .forEach((field, value) -> console.line("%s: %s", field, reveal ? value : "******"));
+          .forEach(
+              (field, value) ->
+                  console.print("%s: %s%n".formatted(field, reveal ? value : "******")));
       if (!reveal) {
         secret.lease().ifPresent(source.secrets()::revoke);
       }

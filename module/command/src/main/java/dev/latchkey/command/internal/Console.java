@@ -22,22 +22,27 @@ public final class Console {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
 
+  /** Prints a result or a user's text, unchanged. */
   public void print(String text) {
     PrintWriter out = Objects.requireNonNull(command).commandLine().getOut();
     out.print(text);
     out.flush();
   }
 
-  /** Prints a line: a format of {@link String#format}. */
+  /** Prints a line of a report, whose advice names the command as the user has started it. */
   public void line(String format, Object... arguments) {
-    print(format.formatted(arguments) + System.lineSeparator());
+    print(launcher().namedIn(format.formatted(arguments)) + System.lineSeparator());
   }
 
   /** Prints a line to standard error, so that it is not part of a result in a pipe. */
   public void note(String text) {
     PrintWriter err = Objects.requireNonNull(command).commandLine().getErr();
-    err.println(text);
+    err.println(launcher().namedIn(text));
     err.flush();
+  }
+
+  private Launcher launcher() {
+    return Invocation.of(Objects.requireNonNull(command)).launcher();
   }
 
   /** Shows the steps of a long task on standard error, if that is a terminal. */
@@ -93,6 +98,11 @@ public final class Console {
           "Nothing is piped to standard input",
           "Put the command that prints the input, and `|`, before this command.");
     }
+    return readInput();
+  }
+
+  private String readInput() throws IOException {
+    launcher().noteBeforeInput().ifPresent(this::note);
     return TextFiles.read(System.in, "The standard input");
   }
 
@@ -110,7 +120,7 @@ public final class Console {
     }
   }
 
-  private static String input() {
+  private String input() {
     try {
       if (isTyped()) {
         throw new LatchkeyException(
@@ -118,7 +128,7 @@ public final class Console {
                 + " redirected",
             "Run the command without `>` and `|`, or pass the secret as standard input.");
       }
-      return TextFiles.read(System.in, "The standard input");
+      return readInput();
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
