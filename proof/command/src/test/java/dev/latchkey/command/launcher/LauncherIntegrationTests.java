@@ -1,0 +1,239 @@
+package dev.latchkey.command.launcher;
+
+import static dev.latchkey.command.launcher.Colleague.CHECKOUT;
+import static dev.latchkey.command.launcher.Colleague.VERSION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.command.launcher.Colleague.Result;
+import dev.latchkey.test.internal.software.Software;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code latchkeyw} with the real Maven and Gradle. The command's archive is the oracle. */
+class LauncherIntegrationTests {
+
+  private static final String RESOLVING = "Resolving the libraries";
+
+  /** Looks like advice, which the launcher's name must not change. */
+  private static final String PASSWORD = "Tq7vKp2m `latchkey check`";
+
+  private static final String CONFIGURATION =
+      """
+      spring.application.name=shop
+      shop.password=${vault@secret/shop#password}
+      """;
+
+  /** Nothing of this build may run, and only the folder has the BOM. */
+  private static final String POM =
+      """
+      <project>
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>org.example</groupId><artifactId>shop</artifactId><version>1</version>
+        <packaging>pom</packaging>
+        <modules><module>web</module></modules>
+        <dependencyManagement><dependencies><dependency>
+          <groupId>dev.latchkey</groupId><artifactId>latchkey-bom</artifactId><version>%s</version>
+          <type>pom</type><scope>import</scope>
+        </dependency></dependencies></dependencyManagement>
+        <build><plugins><plugin>
+          <groupId>org.example</groupId><artifactId>absent</artifactId><version>1</version>
+          <executions><execution><goals><goal>check</goal></goals></execution></executions>
+        </plugin></plugins></build>
+      </project>
+      """
+          .formatted(VERSION);
+
+  @TempDir private Path home;
+
+  @Test
+  void isTheCommandInAMavenBuildWhoseMirrorHidesTheFolder() throws IOException {
+    Colleague colleague = withMaven();
+    for (String artifact : List.of("latchkey-bom", "latchkey-command", "latchkey-maven-plugin")) {
+      String file =
+          "../.m2/repository/dev/latchkey/%1$s/%2$s/%1$s-%2$s".formatted(artifact, VERSION);
+      colleague.write(file + ".pom", "forged");
+      colleague.write(file + ".jar", "forged");
+    }
+
+    assertIsTheCommand(colleague, ".mvn/latchkey", "target");
+  }
+
+  @Test
+  void isTheCommandInAGradleBuildWhoseRootHasNoRepository() throws IOException {
+    Path gradle = Software.fromCondaForge("gradle", "gradle=9").program("gradle");
+    Colleague colleague = new Colleague(home, List.of(gradle.getParent()));
+    String apply = "apply from: \"$rootDir/gradle/latchkey/latchkey.gradle\"\n";
+    String web = "plugins { id 'java' }\nrepositories { mavenCentral() }\n";
+    colleague.addTo("gradle/latchkey");
+    colleague.write("settings.gradle", "include 'web'\n");
+    colleague.write("web/build.gradle", web);
+    colleague.write("web/src/main/resources/application.properties", CONFIGURATION);
+    colleague.write(
+        "gradle.properties",
+        """
+        org.gradle.daemon=false
+        org.gradle.configuration-cache=true
+        org.gradle.configureondemand=true
+        org.gradle.jvmargs=-XX:TieredStopAtLevel=1
+        """);
+
+    assertIsTheCommand(colleague, "gradle/latchkey", "build");
+
+    colleague.write("settings.gradle", "include 'web'\n" + apply);
+    colleague.write("web/build.gradle", web + apply);
+    Result task =
+        colleague.run("echo other | gradle -q latchkey '--args=secret put secret/shop password'");
+    assertThat(task.withExitCode(1).errors())
+        .containsPattern("Waiting for standard input, which Gradle cannot hide.* ./latchkeyw ");
+  }
+
+  @Test
+  void resolvesAgainOnlyWhenTheListIsOutdated() throws IOException {
+    Colleague colleague = withMaven();
+    String version = "./latchkeyw --version";
+    String plugin = ".mvn/latchkey/dev/latchkey/latchkey-maven-plugin/" + VERSION;
+    colleague.run(version).ofSuccess();
+
+    for (String change :
+        List.of(
+            "rm -r target",
+            "rm -r ../.m2/repository/info/picocli",
+            "cp -R . ../copy && cd ../copy",
+            "mv %s/*.jar %<s/upgraded.jar".formatted(plugin))) {
+      Result result = colleague.run(change + " && " + version + " && " + version).ofSuccess();
+
+      assertThat(result.errors()).as(change).containsOnlyOnce(RESOLVING);
+      assertThat(result.output()).startsWith("latchkey " + VERSION);
+    }
+  }
+
+  @Test
+  void takesNoJarThatTheFolderLacksFromElsewhere() throws IOException {
+    Colleague colleague = withMaven();
+    String core = "dev/latchkey/latchkey-core/%1$s/latchkey-core-%1$s.jar".formatted(VERSION);
+    colleague.write("../.m2/repository/" + core, "");
+    colleague.run("mv .mvn/latchkey/%s ../.m2/repository/%<s".formatted(core)).ofSuccess();
+
+    Result result = colleague.run("./latchkeyw --version").withExitCode(1);
+
+    assertThat(result.output()).isEmpty();
+    assertThat(result.errors()).contains(".mvn/latchkey/" + core, "the command did not run");
+  }
+
+  @Test
+  void usesTheWrapperAndKeepsItAwayFromInputAndOutput() throws IOException {
+    Colleague colleague = withMaven();
+    colleague.write("mvnw", "echo Downloading Maven; cat; exec mvn \"$@\"\n");
+
+    Result result =
+        colleague
+            .run(
+                """
+                cd web && echo typed | ../latchkeyw secret put secret/shop password >/dev/null &&
+                rm -r ../target && ../latchkeyw secret get secret/shop --reveal
+                """)
+            .ofSuccess();
+
+    assertThat(result.output()).isEqualTo("password: typed\n");
+    assertThat(result.errors()).contains("Downloading Maven");
+  }
+
+  @Test
+  void saysWhatIsMissing() throws IOException {
+    Colleague colleague = withMaven();
+
+    assertThat(colleague.run("JAVA_HOME=/absent ./latchkeyw").withExitCode(1).errors())
+        .contains("Cannot find /absent/bin/java");
+    assertThat(colleague.run("echo >pom.xml; ./latchkeyw").withExitCode(1).errors())
+        .containsSubsequence("pom.xml", "Maven could not resolve");
+    assertThat(colleague.run("rm -r .mvn; ./latchkeyw").withExitCode(1).errors())
+        .contains("Commit that folder");
+  }
+
+  /** Scripts stand in for the programs that only Windows has. */
+  @Test
+  void givesJavaAConsoleAndSemicolonsInGitBash() throws IOException {
+    Colleague colleague = withMaven();
+    colleague.write("../bin/cygpath", "#!/bin/sh\n");
+    colleague.write("../bin/winpty", "#!/bin/sh\necho winpty \"$@\"\n");
+
+    Result result = colleague.type("chmod +x ~/bin/*; PATH=~/bin:$PATH ./latchkeyw check");
+
+    assertThat(result.output()).containsPattern("winpty .* -cp [^:]+\\.jar;[^:]+ check");
+  }
+
+  private void assertIsTheCommand(Colleague colleague, String folder, String output)
+      throws IOException {
+    Result put =
+        colleague.type(
+            "cd web && ../latchkeyw secret put secret/shop password", "password: ", PASSWORD);
+    assertThat(put.ofSuccess().output()).contains(RESOLVING).doesNotContain(PASSWORD);
+
+    Result get = colleague.run("./latchkeyw secret get secret/shop --reveal --project web");
+    assertThat(get.ofSuccess().output()).isEqualTo("password: " + PASSWORD + "\n");
+    assertThat(get.errors()).doesNotContain(RESOLVING);
+
+    colleague.run("./latchkeyw --no-such-option").withExitCode(2);
+    assertThat(colleague.run("sh latchkeyw check").withExitCode(1).errors())
+        .contains("    ./latchkeyw check --project web");
+
+    String script = "../latchkeyw secret %s";
+    String asksForAKey = "LATCHKEY_SEALED_FILE=classpath:absent.sealed " + script.formatted("list");
+    assertThat(colleague.run("cd web && " + asksForAKey).withExitCode(1).errors())
+        .contains(script.formatted("keygen"))
+        .doesNotContain("latchkey secret");
+
+    colleague
+        .type(
+            "cd web && ../latchkeyw init --profiles prod --no-server", "(yes, no, unknown) ", "no")
+        .ofSuccess();
+
+    List<String> jars =
+        Files.readAllLines(colleague.project().resolve(output + "/latchkeyw/class-path"));
+    assertThat(jars.stream().map(LauncherIntegrationTests::artifact)).containsAll(ofTheArchive());
+    assertThat(jars)
+        .filteredOn(it -> artifact(it).startsWith("latchkey-"))
+        .allMatch(it -> it.contains("my shop/" + folder + "/dev/latchkey/"));
+  }
+
+  private Colleague withMaven() throws IOException {
+    Colleague colleague = new Colleague(home, List.of());
+    colleague.addTo(".mvn/latchkey");
+    colleague.write("pom.xml", POM);
+    colleague.write("web/pom.xml", "<project><artifactId>web</artifactId></project>");
+    colleague.write("web/src/main/resources/application.properties", CONFIGURATION);
+    colleague.write(
+        "../.m2/settings.xml",
+        "<settings><mirrors><mirror><id>acme</id><mirrorOf>*</mirrorOf><url>%s</url></mirror></mirrors></settings>"
+            .formatted(cache().toUri()));
+    return colleague;
+  }
+
+  private static List<String> ofTheArchive() throws IOException {
+    Path jar = CHECKOUT.resolve("module/command/target/latchkey-command-" + VERSION + "-exec.jar");
+    try (ZipFile archive = new ZipFile(jar.toFile())) {
+      return archive.stream()
+          .map(ZipEntry::getName)
+          .filter(it -> it.endsWith(".jar"))
+          .map(LauncherIntegrationTests::artifact)
+          .toList();
+    }
+  }
+
+  private static String artifact(String jar) {
+    return jar.replaceFirst(".*/", "").replaceFirst("-\\d.*", "");
+  }
+
+  /** Returns the local repository of this build, in which JUnit's jar is six levels deep. */
+  private static Path cache() {
+    String jar = Test.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    return Path.of(URI.create(jar)).resolve("../../../../../..").normalize();
+  }
+}
