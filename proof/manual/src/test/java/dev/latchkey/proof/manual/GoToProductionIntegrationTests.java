@@ -93,7 +93,7 @@ class GoToProductionIntegrationTests {
   }
 
   private void followFor(List<String> environments) throws Exception {
-    assertThat(guide.sections("prod").stream().mapToLong(this::commandsIn).sum()).isEqualTo(6);
+    assertThat(guide.sections("prod").stream().mapToLong(this::commandsIn).sum()).isEqualTo(7);
     for (String profile : environments) {
       try (Machine server = new Machine(directory.resolve(profile))) {
         setVariables(profile, server);

@@ -27,6 +27,8 @@ final class GuideReader {
 
   static final String SECRET_ID = "LATCHKEY_VAULT_APPROLE_SECRETIDFILE";
 
+  static final String ROTATING_PASSWORD = "Let the database password rotate";
+
   final StringWriter printed = new StringWriter();
 
   private final Machine machine;
@@ -50,11 +52,12 @@ final class GuideReader {
     }
   }
 
-  /** The sections, with the name of an environment. */
+  /** The sections, with the name of an environment. This reader keeps a fixed password. */
   List<Page> sections(String profile) {
 
     return Page.of("start/production.md")
         .sections()
+        .filter(each -> !heading(each).equals(ROTATING_PASSWORD))
         .map(each -> new Page(heading(each), each.text().replaceAll("\\bprod\\b", profile)))
         .toList();
   }
@@ -189,7 +192,8 @@ final class GuideReader {
                 words.toArray(String[]::new));
     printed.append(output.toString());
     System.out.println("$ " + line + "\n" + output);
-    assertThat(code).as("%s%n%s", line, printed).isEqualTo(line.contains("encrypt-column") ? 1 : 0);
+    boolean onlyReports = line.contains("encrypt-column") && !line.contains("--migration");
+    assertThat(code).as("%s%n%s", line, printed).isEqualTo(onlyReports ? 1 : 0);
     return output.toString();
   }
 

@@ -218,7 +218,7 @@ class SeveralApplicationsIntegrationTests {
     build.compile(guide.section("Annotate the column").first("java"));
     build.machine.variables.put("SPRING_DATASOURCE_PASSWORD", ExistingProject.PASSWORD);
     String report =
-        build.latchkey("web", command("Annotate the column").replace("src/", "../domain/src/"), 1);
+        build.latchkey("web", command("Annotate the column").replace("src/", "../domain/src/"), 0);
     assertThat(report).contains("Saved to", "Warning: ../backoffice maps customer.email");
     for (String line : report.lines().map(String::strip).toList()) {
       if (line.startsWith("latchkey.")) {
@@ -305,12 +305,13 @@ class SeveralApplicationsIntegrationTests {
     return guide.section("Deploy").first("sh").lines().toList().get(line);
   }
 
+  /** Returns the last command of a section. */
   private String command(String section) {
     return GuideReader.withoutVariables(guide.section(section))
         .first("sh")
         .lines()
         .filter(each -> each.startsWith("./latchkeyw "))
-        .findFirst()
+        .reduce((first, last) -> last)
         .orElseThrow();
   }
 }

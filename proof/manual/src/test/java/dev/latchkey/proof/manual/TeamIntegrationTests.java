@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.springframework.web.client.RestClient;
 /**
  * Follows the guides on one project, in the order in which a team meets them: the README, "Getting
  * started", a commit, CI, a colleague's clone, and "Go to production". Each machine has its own
- * home, database and passwords. Only the commands fail of which a page says so.
+ * home, database and passwords. No command fails.
  */
 @Timeout(1200)
 class TeamIntegrationTests {
@@ -373,12 +374,15 @@ class TeamIntegrationTests {
           Page.of("stores/database.md").section("Create the table").first("sql"));
     }
     author.type(GuideReader.withoutVariables(production.section("Move the secrets")).first("sh"));
+    if (vault != null) {
+      addProperties(production.section(GuideReader.ROTATING_PASSWORD).first("properties"));
+    }
 
     author.machine.variables.putAll(address("prod"));
     if (hasColumn) {
       List<String> lines = production.section("Annotate the column").first("sh").lines().toList();
       author.type(lines.get(0));
-      author.type("SPRING_DATASOURCE_PASSWORD=%s %s".formatted(password("prod"), lines.get(1)), 1);
+      author.type("SPRING_DATASOURCE_PASSWORD=%s %s".formatted(password("prod"), lines.get(1)));
     }
   }
 
@@ -415,7 +419,13 @@ class TeamIntegrationTests {
       author.machine.variables.put(GuideReader.SECRET_ID, secretId.toString());
       server.machine.variables.put(GuideReader.SECRET_ID, secretId.toString());
     }
-    author.storeWhatIsMissing(production.section("Check").first("sh").strip(), secrets("prod"));
+    Map<String, String> values = new HashMap<>(secrets("prod"));
+    if (vault != null) { // the rotating secret replaces the developers' reference
+      values.put("password", values.remove(PASSWORD));
+    }
+    List<String> checks = production.section("Check").first("sh").lines().toList();
+    author.storeWhatIsMissing(checks.get(0), values);
+    assertThat(author.type(checks.get(1))).doesNotContain("PROBLEM");
     author.commit();
   }
 
@@ -427,10 +437,30 @@ class TeamIntegrationTests {
       server.type(each.replace("/mnt/backups", backups.toString()));
     }
     assertThat(backups).isNotEmptyDirectory();
+    if (vault != null) {
+      changeThePassword(application);
+    }
     if (!hasColumn) {
       String ciphertext = get(application, "/encrypt?text=" + IBAN);
       assertThat(get(release(), "/decrypt?text=" + ciphertext)).isEqualTo(IBAN);
     }
+  }
+
+  /** Closes the pool's connections, so that only the new password lets it serve. */
+  private void changeThePassword(RestClient application) throws Exception {
+    Page section = Page.of("secrets/databases.md").section("Change the password without a restart");
+    String user = prefix + "prod";
+    postgres.execute("alter user %s password 'changed-password'".formatted(user));
+    author.type(
+        "echo changed-password | " + inline(section, "./latchkeyw secret put \\S+ password "));
+    postgres.execute(
+        "select pg_terminate_backend(pid) from pg_stat_activity where usename = '%s'"
+            .formatted(user));
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .untilAsserted(() -> assertServes(application, "prod", "none"));
   }
 
   private void refusePlaintext() throws Exception {

@@ -6,11 +6,8 @@ import dev.latchkey.test.internal.ClassArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 import org.springframework.web.client.RestClient;
 
@@ -22,7 +19,25 @@ final class Teammate implements AutoCloseable {
 
   private static final String RUN = "mvn -q spring-boot:run";
 
-  private static final Pattern PUT = Pattern.compile("\\./latchkeyw secret put [^`\n]+");
+  /** A prompt ends with the reference, whose last part is the field. */
+  private static final Pattern PROMPT = Pattern.compile("\\(vault@\\S+#(\\S+)\\): ");
+
+  /** Runs a line at a terminal, and answers each prompt with the file of its field. */
+  private static final String TYPIST =
+      """
+      import os, pathlib, pty, re, sys
+      seen = ""
+      def read(terminal):
+          global seen
+          data = os.read(terminal, 1024)
+          seen += data.decode(errors="replace")
+          if prompt := re.search(sys.argv[1] + r"\\Z", seen):
+              answer = pathlib.Path.home() / "answers" / prompt[1]
+              os.write(terminal, (answer.read_bytes() if answer.exists() else b"") + b"\\n")
+              seen = ""
+          return data
+      sys.exit(os.waitstatus_to_exitcode(pty.spawn(["sh", "-c", sys.argv[2]], read)))
+      """;
 
   final Path home;
   final Machine machine;
@@ -58,19 +73,18 @@ final class Teammate implements AutoCloseable {
     return machine.serve(withoutMaven(line));
   }
 
-  /**
-   * Runs a {@code check} that finds secrets missing, and each {@code secret put} that it prints.
-   */
-  void storeWhatIsMissing(String check, Map<String, String> values) throws Exception {
-    List<String> stored = new ArrayList<>();
-    for (String put : PUT.matcher(type(check, 1)).results().map(it -> it.group()).toList()) {
-      List<String> fields = Stream.of(put.split(" ", -1)).filter(values::containsKey).toList();
-      Files.write(home.resolve("typed"), fields.stream().map(values::get).toList());
-      type(put + " < ~/typed");
-      stored.addAll(fields);
+  /** Runs {@code secret put --missing}, which must ask once for each of these fields. */
+  void storeWhatIsMissing(String line, Map<String, String> values) throws Exception {
+    Path answers = Files.createDirectories(home.resolve("answers"));
+    for (Map.Entry<String, String> each : values.entrySet()) {
+      Files.writeString(answers.resolve(each.getKey()), each.getValue());
     }
-    assertThat(stored).containsExactlyInAnyOrderElementsOf(values.keySet());
-    assertThat(type(check)).doesNotContain("PROBLEM");
+    Files.writeString(home.resolve("typist.py"), TYPIST);
+
+    String output = type("python3 ~/typist.py '%s' '%s' < /dev/null".formatted(PROMPT, line));
+
+    assertThat(PROMPT.matcher(output).results().map(it -> it.group(1)))
+        .containsExactlyInAnyOrderElementsOf(values.keySet());
   }
 
   void commit() throws Exception {

@@ -211,7 +211,7 @@ class WithoutAPauseIntegrationTests {
       guide.type(line, "prod");
       printed.append(guide.printed);
     } else if (line.contains("--migration")) {
-      printed.append(laptop.type(line + " " + step("With H2").text().split("`", -1)[1], 1));
+      printed.append(laptop.type(line + " " + step("With H2").text().split("`", -1)[1], 0));
     } else {
       printed.append(laptop.type(line, 0));
     }
