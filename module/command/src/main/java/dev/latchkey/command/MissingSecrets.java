@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Runs {@code secret put --missing}. Each answer is stored before the next prompt, so an
+ * Runs {@code secret put --missing}. Each value is stored before the next prompt, so an
  * interruption loses none. No store is open during a prompt, since the embedded one is locked while
  * it is open.
  */

@@ -25,7 +25,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Decides which secrets an application needs, and which of them it lacks. {@link CheckCommand}
- * reports the answer, and {@link MissingSecrets} prompts for what is missing.
+ * reports the result, and {@link MissingSecrets} prompts for what is missing.
  */
 record NeededSecrets(Project project, ConfiguredReferences references) {
 
