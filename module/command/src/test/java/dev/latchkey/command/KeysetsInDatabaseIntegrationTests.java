@@ -175,7 +175,7 @@ class KeysetsInDatabaseIntegrationTests {
 
     shop.variables.put("SPRING_DATASOURCE_PASSWORD", PASSWORD);
 
-    assertThat(shop.fails(line)).contains("Saved to").doesNotContain(PASSWORD, "CREATE TABLE");
+    assertThat(shop.ok(line)).contains("Saved to").doesNotContain(PASSWORD, "CREATE TABLE");
     assertThat(shop.files.directory().resolve("V3__born.sql"))
         .content()
         .contains("alter column born")
