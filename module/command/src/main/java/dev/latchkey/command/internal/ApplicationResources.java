@@ -1,16 +1,14 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.command.internal.LibraryResources.Choice;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.RuntimeModules;
-import dev.latchkey.command.internal.file.FileLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -25,25 +23,40 @@ import org.springframework.core.env.PropertySource;
  * Finds the source file of a resource on an application's class path. The application's own file
  * hides those of its libraries. Only the build knows the order among the libraries, so if their
  * files differ, none is chosen.
- *
- * @param classes one loader for all readings, since Spring searches every jar for each new one
- * @param warnings receives a text for each library's file that the application may have, but is not
- *     chosen
  */
-public record ApplicationResources(Build build, ClassLoader classes, Consumer<String> warnings) {
+public final class ApplicationResources {
+
+  private final Build build;
+  private final ClassLoader classes;
+  private final LibraryResources ofLibraries;
+  private final Consumer<String> warnings;
+
+  private ApplicationResources(
+      Build build, ClassLoader classes, LibraryResources ofLibraries, Consumer<String> warnings) {
+    this.build = build;
+    this.classes = classes;
+    this.ofLibraries = ofLibraries;
+    this.warnings = warnings;
+  }
 
   static ApplicationResources of(Build build) {
     try {
       URL[] own = {build.directory().toUri().resolve(Build.RESOURCES).toURL()};
       ClassLoader classes = new URLClassLoader(own, ApplicationResources.class.getClassLoader());
-      return new ApplicationResources(build, classes, warning -> {});
+      return new ApplicationResources(build, classes, new LibraryResources(build), warning -> {});
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
+  /** Returns a copy that reports each file of a library that is not chosen. */
   ApplicationResources reportingTo(Consumer<String> listener) {
-    return new ApplicationResources(build, classes, listener);
+    return new ApplicationResources(build, classes, ofLibraries, listener);
+  }
+
+  /** Returns one loader for all readings, since Spring searches every jar for each new one. */
+  ClassLoader classes() {
+    return classes;
   }
 
   Path application() {
@@ -66,33 +79,22 @@ public record ApplicationResources(Build build, ClassLoader classes, Consumer<St
 
   /** Whether a new file in the application would hide that of a library. */
   public boolean wouldHide(String name) {
-    return !librariesWith(name).isEmpty();
+    return inLibraries(name).isPresent();
   }
 
   /** The library that supplies a resource, or else the application. */
   Path moduleOf(String name) {
-    List<Path> found = librariesWith(name);
-    if (found.isEmpty()) {
-      return application();
-    }
-    List<Path> certain = found.stream().filter(libraries().certain()::contains).toList();
-    String reason;
-    if (certain.isEmpty()) {
-      reason =
-          "only some ways of packaging include a dependency that is provided, optional or in a Maven profile. If the application needs the file, declare a plain dependency.";
-    } else if (certain.stream().map(it -> text(in(it, name))).distinct().count() > 1) {
-      reason =
-          "Spring Boot loads only the one that is first on the class path. Give each file a name of its own.";
-    } else if (build.of(certain.get(0)).expandedFiles().contains(Build.RESOURCES + name)
-        && text(in(certain.get(0), name)).contains("\\$")) {
-      reason = "Gradle's expand changes its placeholders. Use the filter ReplaceTokens instead.";
-    } else {
-      return certain.get(0);
-    }
-    warnings.accept(
-        "the command does not read %s, since %s"
-            .formatted(names(found.stream().map(it -> in(it, name)), " or "), reason));
-    return application();
+    Optional<Choice> choice = inLibraries(name);
+    choice
+        .filter(it -> it.library() == null)
+        .map(
+            it ->
+                "the command does not read %s, since %s"
+                    .formatted(
+                        names(it.candidates().stream().map(each -> in(each, name)), " or "),
+                        it.reason()))
+        .ifPresent(warnings);
+    return choice.map(Choice::library).orElseGet(this::application);
   }
 
   /**
@@ -126,22 +128,13 @@ public record ApplicationResources(Build build, ClassLoader classes, Consumer<St
         .collect(Collectors.joining(separator));
   }
 
-  private List<Path> librariesWith(String name) {
-    return libraries().possible().stream()
-        .filter(it -> Files.isRegularFile(in(it, name)) && !Files.exists(in(application(), name)))
-        .filter(it -> build.of(it).packages(name))
-        .toList();
+  private Optional<Choice> inLibraries(String name) {
+    return Files.exists(in(application(), name))
+        ? Optional.empty()
+        : Optional.of(ofLibraries.of(name)).filter(it -> !it.candidates().isEmpty());
   }
 
   static Path in(Path module, String name) {
     return module.resolve(Build.RESOURCES + name);
-  }
-
-  private static String text(Path file) {
-    try {
-      return new String(FileLimit.read(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    }
   }
 }

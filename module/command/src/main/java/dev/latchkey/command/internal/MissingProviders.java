@@ -72,10 +72,10 @@ public record MissingProviders(ApplicationResources resources) {
     if (type.isEmpty() || type.equals(STAND_IN)) {
       return !type.isEmpty();
     }
-    return (Modules.of(group + type).isPresent() || registers(port))
-        && SpringFactoriesLoader.loadFactories(port, ClassUtils.getDefaultClassLoader()).stream()
+    return SpringFactoriesLoader.loadFactories(port, ClassUtils.getDefaultClassLoader()).stream()
             .map(typeOf)
-            .noneMatch(type::equals);
+            .noneMatch(type::equals)
+        && (Modules.of(group + type).isPresent() || registers(port));
   }
 
   private boolean registers(Class<?> port) {

@@ -19,6 +19,9 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
   private static final String ON_PURPOSE = "latchkey.rotation.several-databases";
 
   List<String> warnings() {
+    if (place(selected).isEmpty()) {
+      return List.of();
+    }
     return project.configuredProfiles().stream()
         .flatMap(profile -> warning(profile).stream())
         .toList();
@@ -32,9 +35,7 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
           && other.getProperty(ON_PURPOSE, Boolean.class, false)) {
         return Optional.empty();
       }
-      if (!isEnvironment(other)
-          || place(other).isEmpty()
-          || !place(other).equals(place(selected))) {
+      if (!isEnvironment(other) || !place(other).equals(place(selected))) {
         return Optional.empty();
       }
       return owned(selected).stream()

@@ -48,10 +48,14 @@ record ConfigurationFile(
   }
 
   boolean imports(ConfigurationFile other) {
+    return importsAmong(List.of(other)).findAny().isPresent();
+  }
+
+  Stream<ConfigurationFile> importsAmong(Collection<ConfigurationFile> others) {
     return settings.stream()
         .flatMap(each -> ImportLocation.in(each, file.name()))
         .flatMap(each -> each.files().stream())
-        .anyMatch(each -> each.matcher(other.file.name()).matches());
+        .flatMap(names -> others.stream().filter(it -> names.matcher(it.file.name()).matches()));
   }
 
   /**

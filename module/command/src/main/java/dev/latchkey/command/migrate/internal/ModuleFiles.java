@@ -42,12 +42,15 @@ final class ModuleFiles {
 
   private final ApplicationFiles loaded;
 
+  private final Map<String, ConfigurationFile> configuration = new LinkedHashMap<>();
+
   private ModuleFiles(
       Project project, Map<Path, Scan> modules, Scan classPath, ApplicationFiles loaded) {
     this.project = project;
     this.modules = modules;
     this.classPath = classPath;
     this.loaded = loaded;
+    loaded.read().forEach(each -> configuration.put(each.file().name(), each));
   }
 
   static ModuleFiles of(Project project, Scan own) throws IOException {
@@ -99,11 +102,7 @@ final class ModuleFiles {
 
   /** The application's settings, including those that modules contribute. */
   List<Setting> settings() {
-    return configuration().stream().flatMap(each -> each.settings().stream()).toList();
-  }
-
-  private List<ConfigurationFile> configuration() {
-    return loaded.read();
+    return configuration.values().stream().flatMap(each -> each.settings().stream()).toList();
   }
 
   /** Names the secrets, and says how to move those that the application reads as properties. */
@@ -112,7 +111,9 @@ final class ModuleFiles {
     modules.forEach(
         (module, scan) -> {
           Set<Hit> committed =
-              GitHistory.committed(module, scan.hits(), step -> {}).orElse(Set.of());
+              scan.hits().isEmpty()
+                  ? Set.of()
+                  : GitHistory.committed(module, scan.hits(), step -> {}).orElse(Set.of());
           Set<String> names = new TreeSet<>(scan.files().keySet());
           scan.hits().forEach(each -> names.add(each.file()));
           for (String name : names) {
@@ -177,7 +178,7 @@ final class ModuleFiles {
     return seen.add(name)
         && (encrypted(name, markers).findAny().isPresent()
             || named(name)
-                .flatMap(file -> configuration().stream().filter(file::imports))
+                .flatMap(file -> file.importsAmong(configuration.values()))
                 .anyMatch(each -> leadsToCiphertext(each.file().name(), markers, seen)));
   }
 
@@ -190,7 +191,7 @@ final class ModuleFiles {
   }
 
   private Stream<ConfigurationFile> named(String name) {
-    return configuration().stream().filter(each -> each.file().name().equals(name));
+    return Stream.ofNullable(configuration.get(name));
   }
 
   private static Stream<Hit> in(String file, List<Hit> hits) {
