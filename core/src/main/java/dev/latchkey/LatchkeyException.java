@@ -1,5 +1,8 @@
 package dev.latchkey;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,8 @@ public class LatchkeyException extends RuntimeException {
 
   private final String action;
 
+  private transient volatile @Nullable List<Object> details;
+
   public LatchkeyException(String description, String action) {
     this(description, action, null);
   }
@@ -27,6 +32,23 @@ public class LatchkeyException extends RuntimeException {
   /** How to fix it: sentences or commands to run. */
   public final String action() {
     return action;
+  }
+
+  /** Keeps a value with a failure, for Latchkey's own status. Applications do not need this. */
+  public static <E extends LatchkeyException> E withDetail(E failure, Object detail) {
+    LatchkeyException carrier = failure;
+    carrier.details = Stream.concat(detailsOf(failure), Stream.of(detail)).toList();
+    return failure;
+  }
+
+  /** Returns the first value of a type that was {@linkplain #withDetail kept} with a failure. */
+  public static <T> Optional<T> detailOf(Throwable failure, Class<T> type) {
+    return detailsOf(failure).filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  private static Stream<Object> detailsOf(Throwable failure) {
+    List<Object> all = failure instanceof LatchkeyException known ? known.details : null;
+    return all == null ? Stream.empty() : all.stream();
   }
 
   /**

@@ -32,7 +32,7 @@ public record Outage(String text, @Nullable Expiry expiry) {
   /** The outage behind a failure. Unless it names an attempt, its message is the outage. */
   public static Optional<Outage> of(LatchkeyException failure) {
     return Causes.of(failure)
-        .flatMap(each -> Attachment.find(Outage.class, each).stream())
+        .flatMap(each -> LatchkeyException.detailOf(each, Outage.class).stream())
         .findFirst()
         .or(
             () ->
@@ -43,12 +43,12 @@ public record Outage(String text, @Nullable Expiry expiry) {
 
   /** Whether a failure is known to be that of a server, rather than the delay of one new key. */
   public static boolean isBehind(LatchkeyException failure) {
-    return Attachment.find(Outage.class, failure).isPresent();
+    return LatchkeyException.detailOf(failure, Outage.class).isPresent();
   }
 
   /** The failure of a request during this outage. */
   public StoreUnavailableException failure(String action) {
-    return Attachment.add(this, new StoreUnavailableException(text, action));
+    return LatchkeyException.withDetail(new StoreUnavailableException(text, action), this);
   }
 
   /**
@@ -57,6 +57,7 @@ public record Outage(String text, @Nullable Expiry expiry) {
    * @param attempt precedes the outage in the message, such as "Cannot read secret/db"
    */
   public StoreUnavailableException failureOf(String attempt, String action) {
-    return Attachment.add(this, new StoreUnavailableException(attempt + ": " + text, action));
+    return LatchkeyException.withDetail(
+        new StoreUnavailableException(attempt + ": " + text, action), this);
   }
 }

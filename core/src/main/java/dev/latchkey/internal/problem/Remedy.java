@@ -58,13 +58,13 @@ public record Remedy(
 
   /** The remedy that a failure was {@linkplain #failure created with}, or else its fix as it is. */
   public static Remedy of(LatchkeyException failure) {
-    return Attachment.find(Remedy.class, failure)
+    return LatchkeyException.detailOf(failure, Remedy.class)
         .orElseGet(() -> act(Text.valueOf(failure.action())));
   }
 
   /** Creates a failure from the text of this remedy, and keeps the remedy with it. */
   public <E extends LatchkeyException> E failure(Function<String, E> withFix) {
-    return Attachment.add(this, withFix.apply(toString()));
+    return LatchkeyException.withDetail(withFix.apply(toString()), this);
   }
 
   public Remedy run(List<String> more) {

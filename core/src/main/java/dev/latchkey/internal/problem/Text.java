@@ -136,12 +136,13 @@ public record Text(List<Object> parts) {
 
   /** Returns the text that was {@linkplain #attachTo attached} to a failure, or its message. */
   public static Text messageOf(LatchkeyException failure) {
-    return Attachment.find(Text.class, failure).orElseGet(() -> valueOf(failure.getMessage()));
+    return LatchkeyException.detailOf(failure, Text.class)
+        .orElseGet(() -> valueOf(failure.getMessage()));
   }
 
   /** Keeps this text with a failure whose message it is. */
   public <E extends LatchkeyException> E attachTo(E failure) {
-    return Attachment.add(this, failure);
+    return LatchkeyException.withDetail(failure, this);
   }
 
   /** Joins texts into a string, or returns nothing if there are none. */
