@@ -16,8 +16,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -29,8 +27,6 @@ import org.springframework.util.StringUtils;
  * latchkey.kms.type} name, or the defaults.
  */
 record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
-
-  private static final Logger logger = LoggerFactory.getLogger(StoreProviders.class);
 
   private static final String STORE = "latchkey.store";
   private static final String KMS = "latchkey.kms";
@@ -46,13 +42,6 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
   Backend open(StoreContext context) {
     StoreProvider store = store(context);
     KmsProvider keys = kms(store, context);
-    if (keys instanceof MemoryStoreProvider.Kms && !(store instanceof MemoryStoreProvider)) {
-      logger.warn(
-          "latchkey.kms.type=memory is for tests: when this process ends, the keysets in"
-              + " the store '{}' can no longer be decrypted, and the data that they encrypted is"
-              + " lost",
-          store.type());
-    }
     ObservedCalls calls = context.connections().calls();
     try {
       return new Backend(

@@ -19,15 +19,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -144,22 +141,6 @@ class StoreProvidersTests {
             LatchkeyException.class,
             ex -> assertThat(ex.action()).isEqualTo("Add the dependency dev.latchkey:%s.", module))
         .hasMessageStartingWith("%s=%s needs a module".formatted(property, type));
-  }
-
-  @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void warnsWhenKeysAreLostThatAStoreNeeds(CapturedOutput output) {
-    environment.withProperty("latchkey.kms.type", "memory");
-
-    environment.withProperty("latchkey.store.type", "memory");
-    StoreProviders.load().open(context).close();
-    assertThat(output).doesNotContain("is lost");
-
-    environment.withProperty("latchkey.store.type", "crate");
-    providers(new Crate()).open(context).close();
-    assertThat(output)
-        .contains(
-            "in the store 'crate' can no longer be decrypted, and the data that they encrypted is lost");
   }
 
   @Test
