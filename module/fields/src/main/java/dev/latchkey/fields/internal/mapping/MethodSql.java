@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.TypeDescriptor;
@@ -29,7 +31,7 @@ import org.springframework.util.ReflectionUtils;
 /** One statement of a repository method, and the values that a call gives to its parameters. */
 final class MethodSql {
 
-  private static final Pattern EXPRESSION = Pattern.compile("[:?]#\\{([^}]*)}");
+  private static final Pattern EXPRESSION = Pattern.compile("[:?]([#$])\\{([^}]*)}");
 
   /** With its number, the name of the parameter that stands for an expression. */
   private static final String NAME_OF_EXPRESSION = "$expression";
@@ -41,16 +43,27 @@ final class MethodSql {
   private final List<Integer> placesOfMarks;
 
   MethodSql(String text, RepositoryMetadata repository, Method method) {
-    String named =
-        EXPRESSION.matcher(text).replaceAll(it -> ":_\\" + NAME_OF_EXPRESSION + add(it.group(1)));
     this.sql =
-        Sql.read(named.replaceAll("[:?]\\$\\{[^}]*}", ":_").replace("\\:", ":"))
+        read(text, it -> ":_" + NAME_OF_EXPRESSION + add(it))
             .orElseGet(() -> new Sql(text, List.of()));
     this.placesOfMarks = sql.all().filter(it -> it.is("?")).map(Token::start).sorted().toList();
     this.parameters =
         new DefaultParameters(ParametersSource.of(repository, method))
             .getBindableParameters()
             .toList();
+  }
+
+  /** Reads a query of Spring Data, with a parameter in place of each expression or property. */
+  static Optional<Sql> read(String query, UnaryOperator<String> parameterOfExpression) {
+    return Sql.read(
+        EXPRESSION
+            .matcher(query)
+            .replaceAll(
+                it ->
+                    it.group(1).equals("#")
+                        ? Matcher.quoteReplacement(parameterOfExpression.apply(it.group(2)))
+                        : ":_")
+            .replace("\\:", ":"));
   }
 
   private int add(String expression) {

@@ -208,7 +208,7 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
 
   /** A parameter may be written as an expression in braces, and a cast with escaped colons. */
   private static Optional<Sql> read(String query) {
-    return Sql.read(query.replaceAll("[:?][#$]\\{[^}]*}", "?").replace("\\:", ":"));
+    return MethodSql.read(query, expression -> "?");
   }
 
   /** What may precede the name of the attribute; an empty text if it needs no qualifier. */
