@@ -38,9 +38,12 @@ public record SecretReference(
   /** The prefix of references to Vault, and to the store that replaces it in development. */
   public static final String VAULT = "vault";
 
+  /** The prefixes of Latchkey's own sources, as alternatives of a regular expression. */
+  public static final String BUILT_IN_PREFIXES = VAULT + "|dir|aws|ssm";
+
   /** A reference that begins with one of Latchkey's own prefixes need not be complete. */
   private static final Pattern START =
-      Pattern.compile("(?:vault|dir|aws|ssm)@|[a-z][a-z0-9-]*@[^#:\\s]*#");
+      Pattern.compile("(?:" + BUILT_IN_PREFIXES + ")@|[a-z][a-z0-9-]*@[^#:\\s]*#");
 
   /** The fewest characters that {@code ?generate} accepts: 71 bits of randomness. */
   public static final int MIN_GENERATED_LENGTH = 12;

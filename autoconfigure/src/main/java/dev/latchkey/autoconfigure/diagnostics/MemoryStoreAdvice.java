@@ -6,9 +6,9 @@ import dev.latchkey.internal.Causes;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;
+import dev.latchkey.property.internal.StoreSelection;
 import dev.latchkey.secret.AbsentSecretException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -48,7 +48,7 @@ final class MemoryStoreAdvice {
     if (InMemory.isTestWithAnyStore(known)) {
       boolean isOutOfReach =
           isOfStore
-              && namesStore(known)
+              && StoreSelection.isIn(known)
               && causes.stream().anyMatch(MemoryStoreAdvice::blocksAccess);
       return !isInMemory && (isAbsent || isOutOfReach)
           ? "\n\n" + FOR_TESTS.formatted(profileSuffix(known))
@@ -66,12 +66,6 @@ final class MemoryStoreAdvice {
     return active.length > 0 && EffectiveProperty.find(STORE, environment).isPresent()
         ? "-" + active[active.length - 1]
         : "";
-  }
-
-  /** Returns whether a store is configured. The default one needs no server and no credential. */
-  private static boolean namesStore(Environment environment) {
-    return Stream.of(STORE, "latchkey.vault.uri", "latchkey.sealed-file")
-        .anyMatch(each -> EffectiveProperty.find(each, environment).isPresent());
   }
 
   private static boolean blocksAccess(Throwable cause) {

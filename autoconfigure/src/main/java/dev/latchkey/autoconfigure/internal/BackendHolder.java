@@ -9,6 +9,7 @@ import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.StoreSelection;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
 import dev.latchkey.secret.rotating.internal.Polling;
@@ -19,7 +20,6 @@ import dev.latchkey.store.internal.SecretsWithoutStore;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -100,7 +100,7 @@ public final class BackendHolder implements AutoCloseable {
   }
 
   private List<String> location() {
-    return Stream.of("latchkey.store.type", "latchkey.vault.uri", "latchkey.sealed-file")
+    return StoreSelection.PROPERTIES.stream()
         .map(name -> new RawProperties(environment).resolve("${" + name + ":}"))
         .toList();
   }

@@ -5,6 +5,7 @@ import dev.latchkey.env.internal.raw.PropertyLayers.Value;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreSelection;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.internal.disk.Development;
 import java.util.ArrayList;
@@ -139,9 +140,7 @@ public final class HiddenReferences {
   /** Without a store of its own, a deployment has no secret at {@code vault@} to compare with. */
   private boolean isComparable(String reference) {
     return !reference.startsWith("vault@")
-        || (!InMemory.isSelected(environment)
-            && Stream.of("latchkey.vault.uri", "latchkey.sealed-file", "latchkey.store.type")
-                .anyMatch(environment::containsProperty));
+        || (!InMemory.isSelected(environment) && StoreSelection.isIn(environment));
   }
 
   private boolean hides(Value value) {

@@ -61,8 +61,12 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
               + "|(?i:vault|latchkey):[^:#?/]*/[^:#?]*(?:#|\\?\\w*=)[^:]*"
               + "|(?i:vault|latchkey):/[\\w./!%-]*"
               + "|(?:optional:)?(?:vault|latchkey):"
-              + "(?:\\w[\\w.!%-]*/|(?:vault|dir|aws|ssm)@)[\\w./!%-]*(?:\\?[^:]*)?"
-              + "|(?i:dir|aws|ssm)[:@][\\w./!%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.!%-]+)(?::.*)?");
+              + "(?:\\w[\\w.!%-]*/|(?:"
+              + SecretReference.BUILT_IN_PREFIXES
+              + ")@)[\\w./!%-]*(?:\\?[^:]*)?"
+              + "|(?i:(?!vault)(?:"
+              + SecretReference.BUILT_IN_PREFIXES
+              + "))[:@][\\w./!%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.!%-]+)(?::.*)?");
 
   private static final String VAULT_LOGIN =
       "vault\\.(.*[.-])?(token|secret-?id|role-?id|username|password|nonce|key|certificate)";

@@ -2,6 +2,7 @@ package dev.latchkey.env.internal.text;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
+import dev.latchkey.secret.SecretReference;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +12,7 @@ public final class NearReferences {
 
   public static final String OF_CONFIG_SERVER = "{vault}:";
 
-  private static final String PREFIX = "(?:vault|dir|aws|ssm)@";
+  private static final String PREFIX = "(?:" + SecretReference.BUILT_IN_PREFIXES + ")@";
 
   /** An email address has no slash. */
   private static final String PATH = PREFIX + "[\\w.!%-]+(?:/[\\w.!%-]++)++(?:\\?\\w+=[\\w-]*)?";

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.rule;
 
+import dev.latchkey.secret.SecretReference;
 import java.util.regex.Pattern;
 
 /** What a value looks like. */
@@ -10,7 +11,7 @@ final class Values {
       Pattern.compile(
           "(?s)\\$\\$?[A-Z][A-Z_]*+(?:\\d{1,2}(?:_[A-Z_]++)?)?|\\$\\(.*\\)|\\(\\([\\w./:-]++\\)\\)"
               + "|@[\\w.-]++@|%[A-Za-z_][A-Za-z_.]*+%|__[A-Z_]++__|<%.*%>|@Microsoft\\.KeyVault\\(.*"
-              + "|(?:vault|aws|ssm|dir|sm)@[\\w.-]++[/#].*"
+              + ("|(?:" + SecretReference.BUILT_IN_PREFIXES + "|sm)@[\\w.-]++[/#].*")
               + "|(?:classpath\\*?|file|configtree|optional|arn|env|ref\\+\\w++):\\S++|(?:sm|op)://.*");
 
   /**

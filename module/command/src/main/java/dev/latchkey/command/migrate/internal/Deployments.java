@@ -8,6 +8,7 @@ import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
+import dev.latchkey.store.internal.disk.Development;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -137,14 +138,15 @@ public final class Deployments {
     List<Deployment> deployed =
         readable.stream()
             .filter(each -> !hasOtherStore(each) && (each.isServer() || withServer().isEmpty()))
-            .filter(
-                each ->
-                    !String.join(",", each.selection().profiles())
-                        .matches("|default|dev|development|local|test"))
+            .filter(each -> isDeployable(String.join(",", each.selection().profiles())))
             .toList();
     return deployed.isEmpty() || !target.selection().profiles().isEmpty()
         ? List.of(target)
         : deployed;
+  }
+
+  private static boolean isDeployable(String profiles) {
+    return !profiles.matches("|default|test") && !Development.PROFILES.contains(profiles);
   }
 
   boolean activateBoth(Activation first, Activation second) {
