@@ -136,6 +136,26 @@ class EncryptedNullIntegrationTests {
   }
 
   @Test
+  void writesNullAsTheOldVersionDoesIfItsConverterFailsOnNull() {
+    Json json = new Json(new Converters.Ecb(RIGHT), /* hidesFailures= */ false);
+    createTable(json);
+
+    run(
+        version(json, "write"),
+        writing -> {
+          writing.save(Guest.of(-1));
+          Guest found = writing.find(Guest.class, -1L);
+          assertThat(found.address).isNull();
+          assertThat(found.phone).isNull();
+          assertThat(writing.reencrypt("index").failures()).isEmpty();
+        });
+
+    String row = "select concat_ws(',', address, phone, phone_index) from guest where id = ";
+    assertThat(schema.text(row + -1)).isEqualTo(schema.text(row + 1)).contains(json.write(null));
+    assertThat(count("address is null or phone is null")).isZero();
+  }
+
+  @Test
   void restoresTheTextForNullForAConverterThatFailsOnNull() {
     Json json = new Json(new Converters.Ecb(RIGHT), /* hidesFailures= */ false);
     createTable(json);

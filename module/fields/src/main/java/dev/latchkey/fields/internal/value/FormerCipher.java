@@ -133,7 +133,7 @@ public final class FormerCipher {
     return stored.isBlank() ? returnsNull(stored) : nulls.isOwn(stored);
   }
 
-  /** Whether NULL or a blank text represents null. The mode write stores null in no other form. */
+  /** Whether NULL or a blank text represents null. */
   public boolean readsAsNull(@Nullable String stored) {
     return (stored == null || stored.isBlank()) && returnsNull(stored);
   }
@@ -155,10 +155,10 @@ public final class FormerCipher {
     }
   }
 
-  /** Returns the text that the converter stores for null, if Latchkey may write that text. */
+  /** Returns the text that the mode write stores for null; null if it stores NULL. */
   public @Nullable String textOfNull() {
     String text = encryptNull();
-    return text != null && (readsAsNull(text) || readsAsValue(text)) ? text : null;
+    return text != null && (readsAsNull(text) || readsAsValue(text) || needs(text)) ? text : null;
   }
 
   /**
@@ -170,7 +170,12 @@ public final class FormerCipher {
     if (text == null || readsAsNull(text)) {
       return text;
     }
-    return !returnsNull(null) && (standsForNull(text) || readsAsValue(text)) ? text : null;
+    return needs(text) || (!returnsNull(null) && readsAsValue(text)) ? text : null;
+  }
+
+  /** Whether a text is the constant one for null, and the converter cannot read NULL instead. */
+  private boolean needs(String text) {
+    return !returnsNull(null) && standsForNull(text);
   }
 
   @Nullable String encryptNull() {

@@ -108,7 +108,7 @@ class FormerCipherTests {
   }
 
   @Test
-  void readsOnlyBlankTextAsNullAndStoresNoOtherTextForNull() {
+  void storesNullForAConverterThatReadsIt() {
     FormerCipher converter = new FormerCipher("Old", value -> "none", stored -> null);
 
     assertThat(converter.readsAsNull(" ")).isTrue();

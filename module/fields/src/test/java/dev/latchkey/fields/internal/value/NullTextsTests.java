@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NullTextsTests {
 
   @Test
-  void takesOnlyTheTextOfTheCurrentTenantForNullAndDoesNotWriteIt() {
+  void takesOnlyTheTextOfTheCurrentTenantForNull() {
     AtomicReference<String> tenant = new AtomicReference<>();
     FormerCipher converter =
         new FormerCipher(
@@ -32,8 +32,8 @@ class NullTextsTests {
       assertThat(List.of("a:value", "a:null", "b:value", "b:null", "damaged", each + ":null  "))
           .filteredOn(converter::standsForNull)
           .containsExactly(each + ":null", each + ":null  ");
+      assertThat(converter.textOfNull()).isEqualTo(each + ":null");
     }
-    assertThat(converter.textOfNull()).isNull();
   }
 
   @Test
