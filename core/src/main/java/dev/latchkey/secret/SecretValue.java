@@ -1,7 +1,6 @@
 package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.ByteOrderMark;
 import dev.latchkey.internal.JsonObjects;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
@@ -95,7 +94,7 @@ public final class SecretValue {
    * @param changedAt when it was written, by the store's clock; null if the store doesn't say
    */
   public static SecretValue ofText(String path, String text, @Nullable Instant changedAt) {
-    String content = ByteOrderMark.strip(text);
+    String content = text.startsWith("\uFEFF") ? text.substring(1) : text;
     Map<String, @Nullable Object> values = new LinkedHashMap<>(JsonObjects.fields(content));
     values.put("", content);
     return keyValue(path, values, 0, changedAt, true);

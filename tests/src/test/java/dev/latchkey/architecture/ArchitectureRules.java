@@ -120,7 +120,7 @@ record ArchitectureRules(String root) {
             "check",
             "actuate");
     house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
-    house = room(house, "directory", "secret", "store", "autoconfigure", "internal");
+    house = room(house, "directory", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "sealed", "key", "secret", "store", "internal", "property");
     house =
         room(

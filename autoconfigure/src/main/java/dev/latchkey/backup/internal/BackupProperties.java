@@ -1,10 +1,10 @@
 package dev.latchkey.backup.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

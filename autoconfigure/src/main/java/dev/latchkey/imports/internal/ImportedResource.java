@@ -3,6 +3,7 @@ package dev.latchkey.imports.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,10 @@ record ImportedResource(ImportFrom from, PropertyResolver properties) {
         }
         if (bytes.length == 0) {
           throw new LatchkeyException("%s is empty".formatted(from), "Put the keyset there.");
+        }
+        if (TextFiles.looksWide(bytes)
+            && TextFiles.decode(bytes).filter(it -> it.indexOf(0) < 0).isEmpty()) {
+          throw TextFiles.notText(from.toString(), true);
         }
         return bytes;
       }

@@ -2,7 +2,6 @@ package dev.latchkey.property.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
-import dev.latchkey.internal.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.edit.Changes;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
 import dev.latchkey.sealed.internal.MasterKeys;
 import dev.latchkey.sealed.internal.SealedFile;

@@ -2,11 +2,9 @@ package dev.latchkey.directory;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.secret.SecretValue;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,8 +48,6 @@ record MountedFiles(
   private static final String HIDDEN = "..";
 
   private static final String NO_VALUE = "<no value>";
-
-  private static final int MAX_SIZE = 1 << 20;
 
   /**
    * @return null if there is nothing at the path
@@ -153,16 +149,7 @@ record MountedFiles(
   private String text(Path file) {
     try {
       requireInside(file.toRealPath(), file, root);
-      byte[] bytes;
-      try (InputStream content = Files.newInputStream(file)) {
-        bytes = content.readNBytes(MAX_SIZE + 1);
-      }
-      if (bytes.length > MAX_SIZE) {
-        throw new LatchkeyException(
-            "%s is larger than 1 MiB".formatted(file), "Mount the file of a secret.");
-      }
-      String text =
-          withoutNewline(TextFiles.decode(bytes).orElseThrow(CharacterCodingException::new));
+      String text = withoutNewline(TextFiles.read(file, file.toString()));
       if (text.isEmpty()) {
         throw new LatchkeyException("%s is empty".formatted(file), "Write the secret to it.");
       }
@@ -170,10 +157,6 @@ record MountedFiles(
         throw noValue(file.toString());
       }
       return text;
-    } catch (CharacterCodingException ex) {
-      throw new LatchkeyException(
-          "%s is not UTF-8 text".formatted(file),
-          "Write it as UTF-8. For binary content, use the path of the file itself.");
     } catch (IOException ex) {
       throw unreadable(file, ex);
     }

@@ -214,8 +214,8 @@ class DirectorySecretSourceTests {
       delimiter = '|',
       value = {
         "empty | /db/empty is empty | Write the secret to it.",
-        "binary | /db/binary is not UTF-8 text | Write it as UTF-8.",
-        "large | /db/large is larger than 1 MiB | Mount the file of a secret.",
+        "binary | /db/binary is not UTF-8 text: it has NUL bytes, like UTF-32, or UTF-16 without a byte order mark | Write it as UTF-8.",
+        "large | /db/large is larger than 1 MiB | Check that it is the right file.",
         "link | /db/link is a link to {outside}, outside of {root} | Set latchkey.directory.root"
       })
   void saysWhyAFileCannotBeReadAndReadsTheOthers(String field, String reason, String action)

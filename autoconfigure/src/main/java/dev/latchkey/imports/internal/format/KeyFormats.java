@@ -2,9 +2,9 @@ package dev.latchkey.imports.internal.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.property.internal.TextFiles;
 import java.security.Key;
 import java.util.List;
 import java.util.Optional;

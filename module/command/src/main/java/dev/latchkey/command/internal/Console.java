@@ -1,7 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -103,7 +103,7 @@ public final class Console {
 
   private String readInput() throws IOException {
     launcher().noteBeforeInput().ifPresent(this::note);
-    return TextFiles.read(System.in, "The standard input");
+    return TextFiles.readEntries(System.in, "The standard input");
   }
 
   /** Java has no console if only the input is a terminal. */

@@ -1,9 +1,7 @@
 package dev.latchkey.command.internal;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import dev.latchkey.vault.internal.shell.Variable;
 import java.io.IOException;
@@ -81,11 +79,9 @@ final class TokenFiles {
 
   private static Stream<String> read(Path file) {
     try {
-      byte[] bytes = Files.readAllBytes(file);
-      return Stream.of(
-          TextFiles.decode(bytes).orElseGet(() -> new String(bytes, ISO_8859_1)).strip());
-    } catch (IOException ex) {
-      return Stream.empty(); // a project cannot read it either
+      return Stream.of(TextFiles.read(file, file.toString()).strip());
+    } catch (IOException | LatchkeyException ex) {
+      return Stream.empty(); // no login can use it
     }
   }
 

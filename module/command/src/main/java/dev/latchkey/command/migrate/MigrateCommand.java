@@ -23,7 +23,7 @@ import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
 import dev.latchkey.command.migrate.internal.ReplacedProfiles;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Path;

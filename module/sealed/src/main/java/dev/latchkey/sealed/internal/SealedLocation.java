@@ -1,8 +1,8 @@
 package dev.latchkey.sealed.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
 import dev.latchkey.internal.UserPaths;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

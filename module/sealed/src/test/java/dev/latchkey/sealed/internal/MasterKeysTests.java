@@ -1,6 +1,6 @@
 package dev.latchkey.sealed.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,7 +40,7 @@ class MasterKeysTests {
     MockEnvironment environment =
         new MockEnvironment().withProperty(SealedSettings.KEY_FILE, "key ");
     assertThat(SealedSettings.hasKeys(environment, directory)).isFalse();
-    for (Charset encoding : List.of(UTF_8, UTF_16LE)) {
+    for (Charset encoding : List.of(UTF_8, UTF_16)) {
       Files.writeString(
           directory.resolve("key"), form.formatted(first.text(), second.text()), encoding);
 

@@ -81,12 +81,12 @@ class SealedFileTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  @ValueSource(strings = {"UTF-8", "x-UTF-16LE-BOM", "UTF-16"})
   void opensAsEditorsAndGitSaveIt(String encoding) throws IOException {
     String text = FILE.text();
     for (String saved :
         List.of(
-            "\uFEFF" + text,
+            encoding.equals("UTF-8") ? "\uFEFF" + text : text,
             text.strip(),
             text.replace("\n", "\r\n"),
             text.replace("\n", "\r"),

@@ -2,7 +2,7 @@ package dev.latchkey.proof.fuzzing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKeys;
 import dev.latchkey.sealed.internal.SealedFile;
 import java.io.ByteArrayInputStream;

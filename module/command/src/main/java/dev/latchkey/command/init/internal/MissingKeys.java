@@ -8,7 +8,7 @@ import dev.latchkey.command.internal.PrivateFiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.file.FileLimit;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
 import dev.latchkey.sealed.internal.MasterKeys;
 import dev.latchkey.sealed.internal.SealedFileWriter;

@@ -39,7 +39,7 @@ final class Pom {
 
   /** Reads the file that a path leads to, so that a symbolic link remains a link. */
   static Pom read(Path path) throws IOException {
-    TextFile file = TextFile.read(path.toRealPath(), path.toString());
+    TextFile file = PomXml.open(path.toRealPath(), path.toString());
     return PomXml.read(file)
         .filter(root -> root.getTagName().equals("project"))
         .map(root -> new Pom(path, file, root))

@@ -33,9 +33,9 @@ public record BuildFile(TextFile file, String starter) {
       Path path = directory.resolve(name);
       if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
         boolean hasVersion = !name.equals("pom.xml") && files.gradle(directory).appliesLatchkey();
-        return Optional.of(
-            new BuildFile(
-                TextFile.read(path, name), hasVersion ? LATCHKEY : withVersion(LATCHKEY)));
+        TextFile file =
+            name.equals("pom.xml") ? PomXml.open(path, name) : TextFile.read(path, name);
+        return Optional.of(new BuildFile(file, hasVersion ? LATCHKEY : withVersion(LATCHKEY)));
       }
     }
     return Optional.empty();

@@ -1,10 +1,12 @@
 package dev.latchkey.command.internal.build;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,6 +15,9 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -46,10 +51,23 @@ public final class PomXml {
         .map(Element.class::cast);
   }
 
+  /** Reads the text of a POM in the encoding that it declares. */
+  public static TextFile open(Path file, String name) throws IOException {
+    byte[] bytes = FileLimit.read(file);
+    try {
+      XMLStreamReader xml =
+          XMLInputFactory.newDefaultFactory()
+              .createXMLStreamReader(new ByteArrayInputStream(bytes));
+      return TextFile.of(file, name, bytes, Charset.forName(xml.getEncoding()));
+    } catch (XMLStreamException | IllegalArgumentException ex) {
+      return TextFile.read(file, name); // the caller finds out that it is not XML
+    }
+  }
+
   /** The root element; empty if the file is missing or cannot be read. */
   static Optional<Element> read(Path file) {
     try {
-      return Files.isRegularFile(file) ? read(TextFile.read(file, "pom.xml")) : Optional.empty();
+      return Files.isRegularFile(file) ? read(open(file, "pom.xml")) : Optional.empty();
     } catch (IOException | LatchkeyException ex) {
       return Optional.empty();
     }

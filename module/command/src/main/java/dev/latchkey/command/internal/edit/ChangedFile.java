@@ -6,10 +6,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.internal.BusyFiles;
 import dev.latchkey.internal.Shell;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,10 +20,10 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -111,7 +113,7 @@ public record ChangedFile(TextFile file, String text, List<String> diff, boolean
     return setting.document() + name + "=" + value;
   }
 
-  /** Fails if the file was changed since it was read, or may not be changed. */
+  /** Fails if the file was changed since it was read, may not be changed, or would lose bytes. */
   public void check() throws IOException {
     if (isNew) {
       return;
@@ -127,7 +129,11 @@ public record ChangedFile(TextFile file, String text, List<String> diff, boolean
                       ? Shell.command("chmod u+w %s", file)
                       : Shell.command("attrib -r %s", path)));
     }
-    if (!TextFile.read(path, file.name()).in(file.charset()).equals(Optional.of(file))) {
+    boolean isWide = file.text().lastIndexOf(0, 3) >= 0;
+    if (isWide || !file.isExact()) {
+      throw TextFiles.notText(file.name(), isWide);
+    }
+    if (!Arrays.equals(FileLimit.read(path), file.text().getBytes(file.charset()))) {
       throw new LatchkeyException(
           "%s was changed by another program".formatted(file), "Run the command again.");
     }

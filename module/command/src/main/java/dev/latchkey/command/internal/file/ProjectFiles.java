@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.file;
 
+import dev.latchkey.property.internal.TextFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,12 @@ public record ProjectFiles(
     SortedSet<String> leftOut,
     SortedSet<String> binaries,
     SortedMap<String, String> skipped) {
+
+  /** How many bytes at the beginning of a file show whether it is a text. */
+  private static final int HEAD = 8192;
+
+  private static final String WITH_NUL =
+      "not UTF-8, since it has NUL bytes (convert it, as with `iconv -f UTF-16LE -t UTF-8`)";
 
   private static final long MAX_SIZE = 5L << 20;
 
@@ -85,16 +92,22 @@ public record ProjectFiles(
   private void add(Path file, String name, long size) throws IOException {
     byte[] head;
     try (InputStream stream = Files.newInputStream(file)) {
-      head = stream.readNBytes(Encoding.HEAD);
+      head = stream.readNBytes(HEAD);
     }
     FileKind kind = FileKind.of(name);
-    boolean isBinary = kind == FileKind.OTHER && Encoding.isBinary(head);
+    boolean hasNul = new String(head, TextFile.charset(head, kind)).contains("\0");
+    boolean isBinary = kind == FileKind.OTHER && hasNul && !TextFiles.looksWide(head);
     if (kind == FileKind.KEY_STORE || (isBinary && isKeyStore(name, head))) {
       keyStores.put(name, file);
     } else if (isBinary) {
       binaries.add(name);
     } else if (size > MAX_SIZE) {
       skipped.put(name, "larger than %s MB".formatted(MAX_SIZE >> 20));
+    } else if (hasNul) {
+      skipped.put(name, WITH_NUL);
+      if (kind == FileKind.PROPERTIES) {
+        texts.put(name, file); // an import can name its encoding
+      }
     } else {
       texts.put(name, file);
     }

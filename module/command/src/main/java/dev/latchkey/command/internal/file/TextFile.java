@@ -4,49 +4,66 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.command.internal.file.Setting.Form;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 import tools.jackson.core.JacksonException;
 
 /**
- * A file of a project. Its text has every byte of the file, so that unchanged parts are written
+ * A file of a project. Its text includes the byte order mark, so that unchanged parts are written
  * back as they were.
  *
  * @param name path below the project's directory, with slashes
+ * @param isExact whether the text has every byte of the file. Otherwise, U+FFFD stands for some
  */
-public record TextFile(Path path, String name, String text, Charset charset, FileKind kind) {
+public record TextFile(
+    Path path, String name, String text, Charset charset, FileKind kind, boolean isExact) {
+
+  /** A byte order mark, also that of UTF-8 when read as ISO 8859-1. */
+  private static final Pattern MARK = Pattern.compile("\uFEFF|\u00EF\u00BB\u00BF");
+
+  public TextFile(Path path, String name, String text, Charset charset, FileKind kind) {
+    this(path, name, text, charset, kind, true);
+  }
 
   public static TextFile read(Path path, String name) throws IOException {
     byte[] bytes = FileLimit.read(path);
-    FileKind kind = FileKind.of(name);
-    Charset charset =
-        Encoding.wide(bytes)
-            .orElseGet(() -> kind == FileKind.PROPERTIES ? ISO_8859_1 : Encoding.narrow(bytes));
-    String text = new String(bytes, charset);
-    if (text.startsWith("latchkey-sealed-1 ")) { // whatever its name, it has no settings
-      return new TextFile(path, name, text, charset, FileKind.OTHER);
-    }
-    boolean isScript = kind == FileKind.OTHER && LineSettings.isShellScript(text);
-    return new TextFile(path, name, text, charset, isScript ? FileKind.SCRIPT : kind);
+    return of(path, name, bytes, charset(bytes, FileKind.of(name)));
   }
 
-  /** This file in another encoding. Empty if its bytes are not valid in that one. */
-  public Optional<TextFile> in(Charset other) {
-    byte[] bytes = text.getBytes(charset);
-    String decoded = new String(bytes, other);
-    return other.canEncode() && Arrays.equals(decoded.getBytes(other), bytes)
-        ? Optional.of(new TextFile(path, name, decoded, other, kind))
-        : Optional.empty();
+  /** Decodes a file whose encoding is declared. */
+  public static TextFile of(Path path, String name, byte[] bytes, Charset charset) {
+    FileKind kind = FileKind.of(name);
+    String text = new String(bytes, charset);
+    if (text.startsWith("latchkey-sealed-1 ")) { // whatever its name, it has no settings
+      kind = FileKind.OTHER;
+    } else if (kind == FileKind.OTHER && LineSettings.isShellScript(text)) {
+      kind = FileKind.SCRIPT;
+    }
+    boolean isExact = charset.canEncode() && Arrays.equals(text.getBytes(charset), bytes);
+    return new TextFile(path, name, text, charset, kind, isExact);
+  }
+
+  /** Returns UTF-16 after its mark, or else UTF-8, or Spring Boot's ISO 8859-1 for properties. */
+  static Charset charset(byte[] bytes, FileKind kind) throws IOException {
+    try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+      reader.read(new char[0]); // reads only the mark
+      Charset charset = Charset.forName(reader.getEncoding());
+      return kind == FileKind.PROPERTIES && charset.equals(UTF_8) ? ISO_8859_1 : charset;
+    }
   }
 
   public TextFile withText(String text) {
-    return new TextFile(path, name, text, charset, kind);
+    return new TextFile(path, name, text, charset, kind, isExact);
   }
 
   /** Whether Spring Boot takes a byte order mark for a part of the first property's name. */
@@ -54,15 +71,15 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
     return kind == FileKind.PROPERTIES && !withoutMark(text).equals(text);
   }
 
-  /** A text with spaces instead of its byte order mark. */
+  /** A text with spaces instead of its byte order mark, so that offsets stay the same. */
   public static String withoutMark(String text) {
-    return Encoding.withoutMark(text);
+    Matcher mark = MARK.matcher(text);
+    return mark.lookingAt() ? " ".repeat(mark.end()) + text.substring(mark.end()) : text;
   }
 
   /** Why Spring Boot cannot decode this file, if it is one of the kinds that it reads. */
   public Optional<String> wrongEncoding() {
-    boolean isUtf16 = text.startsWith("\uFEFF") && !text.contains("\uFFFD");
-    if (kind() == FileKind.YAML && !charset.equals(UTF_8) && !isUtf16) {
+    if (kind() == FileKind.YAML && !isExact) {
       return Optional.of("not UTF-8");
     }
     return kind() == FileKind.PROPERTIES && !charset.equals(ISO_8859_1)
@@ -77,7 +94,7 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
    * @throws JacksonException if it is not valid JSON
    */
   public List<Setting> settings() {
-    String content = Encoding.withoutMark(text);
+    String content = withoutMark(text);
     return switch (kind()) {
       case PROPERTIES -> inContext(PropertiesSettings.of(content, Form.PROPERTIES));
       case YAML -> inContext(YamlSettings.of(text));
@@ -125,7 +142,7 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
 
   /** What looks like a setting on a line of its own, for example in the template of a file. */
   public List<Setting> lines() {
-    return inContext(LineSettings.ofUnknown(Encoding.withoutMark(text)));
+    return inContext(LineSettings.ofUnknown(withoutMark(text)));
   }
 
   /** The lines with a command whose arguments are the elements of a list. */
@@ -148,7 +165,7 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
 
   /** The settings that are commented out, in the form that they would have otherwise. */
   public List<Setting> comments() {
-    String content = Encoding.withoutMark(text);
+    String content = withoutMark(text);
     return switch (kind()) {
       case XML -> inContext(XmlSettings.ofComments(Comments.inXml(content)));
       case SOURCE -> SourceSettings.of(Comments.inSource(content), isJava());

@@ -81,7 +81,9 @@ public record Scan(
           List<Setting> settings = settings(file, notes, invalid);
           found.addAll(FileScan.of(file, settings, rules));
           backupKeys.read(file, settings);
-          read.merge(file.kind(), 1, Integer::sum);
+          if (!project.skipped().containsKey(file.name())) {
+            read.merge(file.kind(), 1, Integer::sum);
+          }
           if (file.kind() != FileKind.OTHER && !FileKind.isExample(file.name())) {
             files.put(file.name(), file.path());
           }

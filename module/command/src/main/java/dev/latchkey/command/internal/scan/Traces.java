@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal.scan;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.command.internal.file.Lines;
 import dev.latchkey.command.internal.file.Setting;
@@ -25,6 +26,10 @@ final class Traces {
   private static final int MIN_UNIQUE = 8;
   private static final int MAX_LENGTH = Long.SIZE - 1;
 
+  /** The bytes of U+FFFD, which stands for a character of an 8-bit file. */
+  private static final String REPLACEMENT = "\u00EF\u00BF\u00BD";
+
+  private boolean hasReplacements;
   private final Map<String, List<Hit>> missing = new HashMap<>();
   private final Set<Hit> seen = new HashSet<>();
 
@@ -39,6 +44,7 @@ final class Traces {
       String trace = hit.trace();
       if (trace.length() >= PREFIX) {
         missing.computeIfAbsent(trace, each -> new ArrayList<>()).add(hit);
+        hasReplacements |= trace.contains(REPLACEMENT);
         lengths[hash(trace, 0)] |= 1L << trace.length();
       }
     }
@@ -78,7 +84,13 @@ final class Traces {
    * @param bytes a line, read as ISO 8859-1
    */
   void search(String bytes) {
-    String line = bytes.replace("\0", "");
+    find(bytes.replace("\0", ""));
+    if (hasReplacements) {
+      find(new String(new String(bytes.getBytes(ISO_8859_1), UTF_8).getBytes(UTF_8), ISO_8859_1));
+    }
+  }
+
+  private void find(String line) {
     for (int start = 0; start + PREFIX <= line.length() && !missing.isEmpty(); start++) {
       for (long bits = lengths[hash(line, start)]; bits != 0; bits &= bits - 1) {
         int end = start + Long.numberOfTrailingZeros(bits);

@@ -1,7 +1,7 @@
 package dev.latchkey.command.internal.shell;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import dev.latchkey.vault.internal.shell.ShellVariables;
 import dev.latchkey.vault.internal.shell.Variable;

@@ -1,9 +1,8 @@
 package dev.latchkey.command.internal.shell;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
+import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import dev.latchkey.vault.internal.shell.ShellVariables;
 import java.io.IOException;
@@ -41,7 +40,7 @@ record TokenHelper(Path program, ShellVariables shell) {
   private static Optional<Path> programIn(Path file) {
     try {
       return SETTING
-          .matcher(new String(Files.readAllBytes(file), UTF_8))
+          .matcher(TextFiles.read(file, "The file " + file))
           .results()
           .map(each -> each.group(1))
           .filter(Objects::nonNull)
@@ -74,7 +73,7 @@ record TokenHelper(Path program, ShellVariables shell) {
       Process process = builder.start();
       process.getOutputStream().close();
       try (InputStream output = process.getInputStream()) {
-        String token = new String(output.readAllBytes(), UTF_8).strip();
+        String token = TextFiles.read(output, "The output of " + program).strip();
         if (process.waitFor() != 0) {
           throw failure("exited with code " + process.exitValue());
         }

@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.StoreName;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.scan.Scan;
@@ -101,8 +102,8 @@ final class ApplicationFiles {
       unusable.put(name, scan.notes().getOrDefault(name, "not readable"));
       return;
     }
-    TextFile detected = TextFile.read(path, name);
-    Optional<TextFile> file = hinted == null ? Optional.of(detected) : decoded(detected, hinted);
+    Optional<TextFile> file =
+        hinted == null ? Optional.of(TextFile.read(path, name)) : decoded(path, name, hinted);
     if (file.isEmpty()) {
       unusable.put(name, "not in the encoding " + hinted + " that its import names");
       return;
@@ -113,9 +114,11 @@ final class ApplicationFiles {
     importing.add(found);
   }
 
-  private static Optional<TextFile> decoded(TextFile file, String encoding) {
+  private static Optional<TextFile> decoded(Path path, String name, String encoding)
+      throws IOException {
     try {
-      return file.in(Charset.forName(encoding));
+      return Optional.of(TextFile.of(path, name, FileLimit.read(path), Charset.forName(encoding)))
+          .filter(TextFile::isExact);
     } catch (IllegalArgumentException ex) {
       return Optional.empty();
     }

@@ -3,9 +3,11 @@ package dev.latchkey.command.migrate.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.TextFile;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,7 +114,9 @@ public final class EnvFile {
   }
 
   public static EnvFile read(Path path) throws IOException {
-    return parse(path, TextFiles.read(path, "The file " + path));
+    try (InputStream stream = Files.newInputStream(path)) {
+      return parse(path, TextFiles.readEntries(stream, "The file " + path));
+    }
   }
 
   public static EnvFile parse(Path path, String text) {

@@ -7,7 +7,7 @@ import com.google.api.gax.rpc.TransportChannelProvider;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.cloud.iam.credentials.v1.stub.IamCredentialsStubSettings;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.TextFiles;
+import dev.latchkey.property.internal.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

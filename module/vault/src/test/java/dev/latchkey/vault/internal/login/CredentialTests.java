@@ -73,7 +73,10 @@ final class CredentialTests {
         file,
         "The token file %s contains a character that is not valid in a token".formatted(file));
     Files.write(file, new byte[] {(byte) 0xff, 1});
-    fails(file, "The token file %s is not UTF-8 text".formatted(file));
+    fails(
+        file,
+        "The token file %s is not UTF-8 text: it has invalid bytes, like an 8-bit encoding"
+            .formatted(file));
   }
 
   @ParameterizedTest
