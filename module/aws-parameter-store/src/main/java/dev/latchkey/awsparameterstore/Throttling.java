@@ -1,11 +1,11 @@
 package dev.latchkey.awsparameterstore;
 
-import dev.latchkey.internal.Backoff;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
@@ -15,31 +15,22 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 record Throttling(Clock clock) {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
-  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(4);
 
   <T> T retry(Supplier<T> request) {
     Instant end = clock.instant().plus(TIMEOUT);
-    for (int failures = 0; ; failures++) {
-      try {
-        return request.get();
-      } catch (AwsServiceException ex) {
-        if (!ex.isThrottlingException() || clock.instant().isAfter(end) || !pause(failures)) {
-          throw ex;
-        }
-      }
-    }
-  }
-
-  /** Waits for a random part of the backoff, and returns false if it is interrupted. */
-  private static boolean pause(int failures) {
-    Duration longest = Backoff.doubled(FIRST_BACKOFF, failures, LONGEST_BACKOFF);
-    try {
-      Thread.sleep(ThreadLocalRandom.current().nextLong(longest.toMillis()));
-      return true;
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    RetryPolicy policy =
+        RetryPolicy.builder()
+            .predicate(
+                ex ->
+                    ex instanceof AwsServiceException refused
+                        && refused.isThrottlingException()
+                        && !clock.instant().isAfter(end))
+            .maxRetries(Long.MAX_VALUE)
+            .delay(Duration.ofMillis(200))
+            .jitter(Duration.ofMillis(200))
+            .multiplier(2)
+            .maxDelay(Duration.ofSeconds(4))
+            .build();
+    return new RetryTemplate(policy).invoke(request);
   }
 }

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,9 +29,6 @@ record ShellHttp(ShellVariables shell, String address) {
   private static final String DISABLED_FOR_TUNNELS = "jdk.http.auth.tunneling.disabledSchemes";
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-  private static final Pattern TIME = Pattern.compile("(\\d*\\.?\\d+)(ms|s|m|h|d|$)");
-  private static final Map<String, Integer> MILLISECONDS =
-      Map.of("ms", 1, "", 1000, "s", 1000, "m", 60_000, "h", 3_600_000, "d", 86_400_000);
 
   /** The variables that take effect. */
   List<Variable> variables() {
@@ -159,17 +157,11 @@ record ShellHttp(ShellVariables shell, String address) {
   }
 
   private static Duration parseTime(Variable time) {
-    if (!TIME.matcher(time.value()).replaceAll("").isEmpty()) {
-      throw time.invalid("it is not a duration", "Set it to a duration such as 90 or 1m30s.");
+    try {
+      return DurationFormatterUtils.detectAndParse(time.value(), DurationFormat.Unit.SECONDS);
+    } catch (IllegalArgumentException ex) {
+      throw time.invalid(
+          "it is not a duration in whole units", "Set it to a duration such as 90 or 1m30s.");
     }
-    return Duration.ofMillis(
-        (int)
-            TIME.matcher(time.value())
-                .results()
-                .mapToDouble(
-                    each ->
-                        Double.parseDouble(each.group(1))
-                            * MILLISECONDS.getOrDefault(each.group(2), 0))
-                .sum());
   }
 }
