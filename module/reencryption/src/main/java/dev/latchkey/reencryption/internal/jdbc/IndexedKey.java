@@ -9,15 +9,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +36,8 @@ record IndexedKey(Column<?> column, Connection connection) {
           "(?i)((tiny|small|medium|big)?(int(eger|\\d)?|serial)|numeric|decimal|uuid"
               + "|(bp|var)?char(acter)?|text|(var)?binary|bytea)( unsigned| varying)?");
 
-  /** PostgreSQL's types of times. Read as a {@code Timestamp}, a time may shift by an hour. */
-  private static final Map<String, Class<?>> TIMES =
-      Map.of(
-          "date",
-          LocalDate.class,
-          "timestamp",
-          LocalDateTime.class,
-          "timestamptz",
-          OffsetDateTime.class);
+  /** PostgreSQL's types of times. */
+  private static final Set<String> TIMES = Set.of("date", "timestamp", "timestamptz");
 
   /** Empty if the declared ID is as good, or if this user may not read the key or the catalog. */
   Optional<IdColumns<List<Object>>> find() {
@@ -133,6 +124,6 @@ record IndexedKey(Column<?> column, Connection connection) {
       return null;
     }
     String name = columns.getColumnTypeName(index);
-    return EXACT.matcher(name).matches() ? Object.class : TIMES.get(name);
+    return EXACT.matcher(name).matches() || TIMES.contains(name) ? IdColumns.AnyType.class : null;
   }
 }
