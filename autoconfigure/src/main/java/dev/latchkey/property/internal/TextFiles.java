@@ -22,7 +22,8 @@ public final class TextFiles {
 
   private static final int MAX_BYTES = 1 << 20;
 
-  private static final Pattern WIDE = Pattern.compile("(?s).{0,4}(?:[\\s -~]\\x00{1,3}){4}");
+  private static final Pattern WIDE =
+      Pattern.compile("(?s).{0,4}\\x00{0,3}(?:[\\s -~]\\x00{1,3}){4}");
 
   private TextFiles() {}
 
@@ -78,7 +79,7 @@ public final class TextFiles {
    * where binary content is expected too, and never an encoding.
    */
   public static boolean looksWide(byte[] bytes) {
-    return WIDE.matcher(new String(bytes, 0, Math.min(bytes.length, 20), ISO_8859_1)).lookingAt();
+    return WIDE.matcher(new String(bytes, 0, Math.min(bytes.length, 24), ISO_8859_1)).lookingAt();
   }
 
   /** Returns the refusal of content in another encoding, with the command that converts it. */
@@ -90,7 +91,8 @@ public final class TextFiles {
                 hasZeros
                     ? "NUL bytes, like UTF-32, or UTF-16 without a byte order mark"
                     : "invalid bytes, like an 8-bit encoding"),
-        "Write it as UTF-8. To convert it, name its encoding in `iconv -f %s -t UTF-8 OLD > NEW`. Binary content is not supported."
-            .formatted(hasZeros ? "UTF-16LE" : "WINDOWS-1252"));
+        "Write it as UTF-8. To convert it, run `iconv -f %s -t UTF-8 OLD > NEW`, with its real encoding after -f, such as %s. Binary content is not supported."
+            .formatted(
+                hasZeros ? "UTF-16LE" : "WINDOWS-1252", hasZeros ? "UTF-16BE or UTF-32" : "GBK"));
   }
 }

@@ -47,6 +47,7 @@ class SavedFormsTests {
     "UTF-16LE, false, skipped",
     "UTF-16BE, false, skipped",
     "UTF-32LE, true, skipped",
+    "UTF-32BE, true, skipped",
     "UTF-32LE, false, skipped"
   })
   void auditFindsEachSecretOrNamesItsFile(Charset charset, boolean hasMark, String result)
@@ -82,6 +83,7 @@ class SavedFormsTests {
     "pom.xml, <a>ä</a>, UTF-16LE, true",
     "pom.xml, <?xml version='1.0' encoding='UTF-16'?><a>ä</a>, UTF-16BE, true",
     "pom.xml, <?xml version='1.0' encoding='iso-8859-1'?><a>ä</a>, ISO-8859-1, false",
+    "pom.xml, <?xml version='1.0' encoding='Cp1252'?><a>€</a>, windows-1252, false",
     "pom.xml, <?xml version='1.0' encoding='GBK'?><a>密码</a>, GBK, false"
   })
   void editKeepsAllOtherBytes(String name, String text, Charset charset, boolean hasMark)

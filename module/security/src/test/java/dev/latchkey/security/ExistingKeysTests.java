@@ -37,6 +37,7 @@ import dev.latchkey.store.StoreContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -241,6 +242,21 @@ class ExistingKeysTests {
                 application("ES256", "", "import-from=classpath:keys/ec-sec1.pem")
                     .run(
                         it -> assertThat(subject(issue(windows), published(it))).isEqualTo("new")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
+  void saysHowToConvertAKeyFileInAnotherEncoding(Charset charset, @TempDir Path directory)
+      throws Exception {
+    Path file = Files.createTempFile(directory, "key", ".pem");
+    Files.writeString(file, new String(resource("ec-sec1.pem"), UTF_8), charset);
+
+    application("ES256", "", "import-from=file:" + file)
+        .run(
+            it ->
+                assertThat(it.getStartupFailure())
+                    .hasStackTraceContaining(file + " is not UTF-8 text: it has NUL bytes")
+                    .hasStackTraceContaining("iconv -f"));
   }
 
   @Test

@@ -17,7 +17,6 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -51,16 +50,19 @@ public final class PomXml {
         .map(Element.class::cast);
   }
 
-  /** Reads the text of a POM in the encoding that it declares. */
+  /** Reads the text of a POM in the encoding of its byte order mark, or else its declaration. */
   public static TextFile open(Path file, String name) throws IOException {
-    byte[] bytes = FileLimit.read(file);
+    TextFile text = TextFile.read(file, name);
     try {
-      XMLStreamReader xml =
+      String declared =
           XMLInputFactory.newDefaultFactory()
-              .createXMLStreamReader(new ByteArrayInputStream(bytes));
-      return TextFile.of(file, name, bytes, Charset.forName(xml.getEncoding()));
+              .createXMLStreamReader(new StringReader(text.text()))
+              .getCharacterEncodingScheme();
+      return declared == null
+          ? text
+          : TextFile.of(file, name, FileLimit.read(file), Charset.forName(declared));
     } catch (XMLStreamException | IllegalArgumentException ex) {
-      return TextFile.read(file, name); // the caller finds out that it is not XML
+      return text; // the caller finds out that it is not XML
     }
   }
 
