@@ -1,6 +1,8 @@
 package dev.latchkey.annotation.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.key.document.internal.KeysetPreloading;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,7 @@ import org.springframework.util.Assert;
  * what modules add to it, and for each rotating secret, such as {@code paymentsRotatingSecret}, for
  * injection with {@link RotatingKey}. An existing bean of that name replaces it.
  *
- * <p>This registers definitions only: it neither reads the store nor creates keys. After
+ * <p>This neither reads the store nor creates keys, but begins the {@link KeysetPreloading}. After
  * ahead-of-time processing, the definitions exist already and are only compared with the
  * configuration.
  */
@@ -34,7 +36,11 @@ public final class KeysetBeanRegistrar
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
     Assert.state(environment != null, "No environment");
-    Map<String, KeysetBean> beans = beans(environment);
+    ConfiguredKeysets configured = ConfiguredKeysets.from(environment);
+    KeysetPreloading.begin(
+        configured.keysets().values().stream().map(ConfiguredKeysets.Keyset::template).toList(),
+        task -> DaemonThreads.named("latchkey-preload").newThread(task).start());
+    Map<String, KeysetBean> beans = beans(configured, environment);
     if (AotDetector.useGeneratedArtifacts()) {
       requireSameAsBuilt(beans, registry);
     } else {
@@ -42,9 +48,10 @@ public final class KeysetBeanRegistrar
     }
   }
 
-  private static Map<String, KeysetBean> beans(Environment environment) {
+  private static Map<String, KeysetBean> beans(
+      ConfiguredKeysets configured, Environment environment) {
     Map<String, KeysetBean> beans = new LinkedHashMap<>();
-    ConfiguredKeysets.from(environment)
+    configured
         .keysets()
         .forEach(
             (name, keyset) -> {

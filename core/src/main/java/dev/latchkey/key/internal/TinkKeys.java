@@ -50,7 +50,8 @@ public final class TinkKeys {
     Registration.valueOf(family.name()).ensure();
   }
 
-  private static void register(KeysetTemplate template) {
+  /** Registers what the keys of one template need. */
+  public static void register(KeysetTemplate template) {
     if (AES_GCM.matcher(template.name()).matches()) {
       Registration.AES_GCM.ensure();
     } else {
