@@ -5,6 +5,7 @@ import dev.latchkey.client.ClientSecrets.SecretBeans;
 import dev.latchkey.client.SecretClients.Connector;
 import dev.latchkey.client.login.internal.BootLogin;
 import dev.latchkey.client.login.internal.IgnoredLogin;
+import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.property.internal.IgnoredSettings;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /** Connects the clients of one kind to their secrets. */
 final class ClientConnector<T> implements Connector {
@@ -28,7 +30,7 @@ final class ClientConnector<T> implements Connector {
   private final ConfigurableListableBeanFactory beans;
   private final SecretBeans secretBeans;
   private final ClientSecrets secrets;
-  private final IgnoredSettings settings;
+  private final Environment environment;
   private final Set<ClientSecret> checked = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
@@ -36,7 +38,7 @@ final class ClientConnector<T> implements Connector {
       SecretClient<T> client, ConfigurableListableBeanFactory beans, Environment environment) {
     this.client = client;
     this.beans = beans;
-    this.settings = new IgnoredSettings(environment);
+    this.environment = environment;
     this.secretBeans = new SecretBeans(beans, environment);
     this.secrets = new ClientSecrets(client, beans, environment);
   }
@@ -94,17 +96,25 @@ final class ClientConnector<T> implements Connector {
     if (!client.accepts(instance) || yields(bean, secret)) {
       return Optional.empty();
     }
-    RotatingCredentials credentials = secretBeans.credentials(bean, secret);
+    RotatingCredentials read = secretBeans.credentials(bean, secret);
+    String field = secret.usernameField();
+    boolean hasUsername = !field.isEmpty() && read.secret().current().has(field);
+    RotatingCredentials credentials =
+        Optional.ofNullable(hasUsername ? null : secret.prefix())
+            .flatMap(prefix -> InheritedLogins.in(environment).usernameOf(prefix))
+            .map(environment::getProperty)
+            .filter(StringUtils::hasText)
+            .map(read::withInheritedUsername)
+            .orElse(read);
     client.connect(instance, bean, credentials);
     if (checked.add(secret)) {
-      warnOfIgnoredSettings(secret, credentials);
+      warnOfIgnoredSettings(secret, hasUsername);
     }
     return Optional.of(credentials);
   }
 
-  private void warnOfIgnoredSettings(ClientSecret secret, RotatingCredentials credentials) {
-    String field = secret.usernameField();
-    boolean hasUsername = !field.isEmpty() && credentials.secret().current().has(field);
+  private void warnOfIgnoredSettings(ClientSecret secret, boolean hasUsername) {
+    IgnoredSettings settings = new IgnoredSettings(environment);
     IgnoredLogin login = new IgnoredLogin(settings, secret.describe(), hasUsername);
     Optional.ofNullable(secret.prefix()).ifPresent(login::warnBelow);
     if (client instanceof BootLogin boot && client.prefix().equals(secret.prefix())) {

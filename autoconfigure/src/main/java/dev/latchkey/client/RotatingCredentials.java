@@ -39,11 +39,21 @@ public final class RotatingCredentials {
   private final ClientSecret client;
   private final String clientName;
   private final @Nullable String defaultUsername;
+  private final boolean isUsernameInherited;
   private final AtomicReference<@Nullable UsernamePassword> rejected = new AtomicReference<>();
   private volatile boolean isUsernameOptional;
 
   RotatingCredentials(
       RotatingSecret secret, ClientSecret client, @Nullable String defaultUsername) {
+    this(secret, client, defaultUsername, false);
+  }
+
+  private RotatingCredentials(
+      RotatingSecret secret,
+      ClientSecret client,
+      @Nullable String defaultUsername,
+      boolean isUsernameInherited) {
+    this.isUsernameInherited = isUsernameInherited;
     this.secret = secret;
     this.client = client;
     this.clientName = client.prefix() == null ? "the application" : client.prefix();
@@ -65,7 +75,13 @@ public final class RotatingCredentials {
 
   /** The same credentials, with a username for a secret that holds none. */
   public RotatingCredentials withDefaultUsername(@Nullable String username) {
-    return new RotatingCredentials(secret, client, username);
+    return new RotatingCredentials(
+        secret, client, isUsernameInherited ? defaultUsername : username, isUsernameInherited);
+  }
+
+  /** Returns credentials with a username that was not bound, and replaces the client's default. */
+  RotatingCredentials withInheritedUsername(String username) {
+    return new RotatingCredentials(secret, client, username, true);
   }
 
   /** The secret that they are from. */

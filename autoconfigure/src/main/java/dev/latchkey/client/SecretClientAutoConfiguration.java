@@ -1,9 +1,12 @@
 package dev.latchkey.client;
 
+import dev.latchkey.env.internal.raw.InheritedLoginsBindHandler;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -19,5 +22,11 @@ public final class SecretClientAutoConfiguration {
   static SecretClients latchkeySecretClients(
       ConfigurableListableBeanFactory beans, Environment environment) {
     return new SecretClients(beans, environment);
+  }
+
+  @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor latchkeyInheritedLoginsAdvisor(
+      ConfigurableEnvironment environment) {
+    return parent -> new InheritedLoginsBindHandler(parent, environment);
   }
 }

@@ -2,11 +2,14 @@ package dev.latchkey.client.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
+import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.property.internal.EffectiveProperty;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/** The errors for a client that has a secret, and also credentials of its own. */
+/** The credentials that a client has in addition to its secret, and the errors for them. */
 public final class OwnCredentials {
 
   private OwnCredentials() {}
@@ -16,19 +19,25 @@ public final class OwnCredentials {
    * secret that holds none.
    *
    * @param client for example, {@code the pool 'dataSource'}
-   * @param properties where the password may come from; the message names the first that is set
    */
   public static LatchkeyException password(
-      RotatingCredentials credentials,
-      String client,
-      Environment environment,
-      String... properties) {
+      RotatingCredentials credentials, String client, Environment environment) {
+    String secret = String.valueOf(credentials.property("secret"));
+    Optional<String> origin =
+        InheritedLogins.in(environment).contradictionOf(secret.replaceFirst("\\.secret$", ""));
     return new LatchkeyException(
         "%s: %s also has a password of its own%s"
-            .formatted(credentials, client, origin(environment, properties)),
-        "Remove the password: the secret provides one for each connection. To use the password"
-            + " instead, for example in a development profile, set the secret's property to an"
-            + " empty value there.");
+            .formatted(credentials, client, origin.map(" from "::concat).orElse("")),
+        (origin.isPresent()
+                ? "Remove the password there: the secret provides one for each connection. If other profiles need the password, keep it in the shared file, and move %1$s to the file of this profile."
+                : "Remove the password from the code that creates the client: the secret provides one for each connection. If a property supplies the password, you can instead set that property to an empty value in this profile.")
+            .concat(" To use the password instead of the secret, set %1$s to an empty value.")
+            .formatted(secret));
+  }
+
+  /** Returns the value of a login's property, or null if it is not set or a secret replaces it. */
+  public static @Nullable String unlessReplaced(String property, Environment environment) {
+    return InheritedLogins.valueOf(property, environment).orElse(null);
   }
 
   /**

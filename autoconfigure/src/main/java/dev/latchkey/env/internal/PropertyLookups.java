@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,15 +204,30 @@ public final class PropertyLookups implements ImportedFields {
 
   /**
    * Whether the caller also resolves overridden values, whose secrets need not exist, and passes no
-   * result to the application: jasypt looks for encrypted values, and the endpoint masks the text.
+   * result to the application, as jasypt does when it looks for encrypted values.
    */
   private static boolean isOnlyInspected() {
-    Set<String> inspectors =
-        Set.of(
-            "com.ulisesbocchio.jasyptspringboot.resolver.DefaultPropertyResolver",
-            "org.springframework.boot.actuate.env.EnvironmentEndpoint");
+    return needsNoText()
+        || isCalledBy("com.ulisesbocchio.jasyptspringboot.resolver.DefaultPropertyResolver.");
+  }
+
+  /**
+   * Whether the caller resolves values that may have no effect, and drops their text: the endpoint
+   * masks it, and the binder only checks the type of each entry of a map whose key has a dot.
+   */
+  private static boolean needsNoText() {
+    return isCalledBy(
+        "org.springframework.boot.actuate.env.EnvironmentEndpoint.",
+        "org.springframework.boot.context.properties.bind.MapBinder$EntryBinder.isScalarValue");
+  }
+
+  private static boolean isCalledBy(String... prefixes) {
     return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> inspectors.contains(frame.getClassName())));
+        .walk(
+            frames ->
+                frames
+                    .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                    .anyMatch(method -> Stream.of(prefixes).anyMatch(method::startsWith)));
   }
 
   private @Nullable String lookUp(String name) {
@@ -228,6 +244,9 @@ public final class PropertyLookups implements ImportedFields {
     try {
       SecretReference reference = SecretReference.parse(name);
       String override = properties.override(reference);
+      if (override == null && !reader.hasRead(reference) && needsNoText()) {
+        return Placeholders.quote("${" + name + "}");
+      }
       return override != null ? override : quote(name, get(reference));
     } catch (AbsentSecretException absent) {
       ReferenceUses uses = ReferenceUses.in(properties);

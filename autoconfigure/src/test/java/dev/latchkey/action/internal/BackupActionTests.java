@@ -88,6 +88,23 @@ final class BackupActionTests {
   }
 
   @Test
+  void leavesOutAnInheritedPasswordThatARotatingSecretReplaces() throws IOException {
+    shop.secrets.write("secret/rotating", Map.of("password", "canary"), 0);
+    shop.properties.addAll(
+        List.of(
+            "spring.datasource.password=${vault@secret/developers#password}",
+            "latchkey.lookups.not-empty=spring.datasource.password",
+            "latchkey.secrets.db.reference=vault@secret/rotating",
+            "spring.application.json={\"latchkey.datasource.secret\": \"db\"}"));
+    shop.deploy();
+
+    Result result = backUp("format=json");
+
+    assertThat(result.code()).isZero();
+    assertThat(result.out()).contains("secret/rotating").doesNotContain("developers");
+  }
+
+  @Test
   void namesEachFileInADirectoryAndAuditsIt() throws IOException {
     Path volume = Files.createDirectory(directory.resolve("volume"));
     List<AuditEvent> events = new ArrayList<>();

@@ -79,12 +79,7 @@ final class PoolChecks {
 
   private void requireNoPassword(HikariDataSource pool) {
     if (StringUtils.hasText(pool.getPassword())) {
-      throw OwnCredentials.password(
-          credentials,
-          "the pool '%s'".formatted(bean),
-          environment,
-          "spring.datasource.password",
-          "spring.datasource.hikari.password");
+      throw OwnCredentials.password(credentials, "the pool '%s'".formatted(bean), environment);
     }
   }
 

@@ -489,9 +489,10 @@ class HikariSecretClientTests {
             "latchkey.datasource.secret=orders-db: the pool 'dataSource' also has a password of its"
                 + " own from spring.datasource.password (\"spring.datasource.password\" from"
                 + " property source \"test\")",
-            "Remove the password: the secret provides one for each connection. To use the password"
-                + " instead, for example in a development profile, set the secret's property to an"
-                + " empty value there.");
+            "Remove the password there: the secret provides one for each connection. If other"
+                + " profiles need the password, keep it in the shared file, and move"
+                + " latchkey.datasource.secret to the file of this profile. To use the password instead"
+                + " of the secret, set latchkey.datasource.secret to an empty value.");
   }
 
   @ParameterizedTest

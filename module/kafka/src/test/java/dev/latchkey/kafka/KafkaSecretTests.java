@@ -13,6 +13,7 @@ import dev.latchkey.kafka.internal.KafkaLogins;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import dev.latchkey.test.internal.Inherited;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
 
 /** What needs no server. */
@@ -96,6 +98,28 @@ class KafkaSecretTests {
           credentials.handle(login);
           verify(secret).refresh(Duration.ZERO);
         });
+  }
+
+  @Test
+  void replacesAnInheritedJaasConfiguration() {
+    runner
+        .withInitializer(
+            Inherited.properties(
+                "spring.kafka.properties.sasl.jaas.config=" + Inherited.ABSENT,
+                "spring.kafka.consumer.properties[sasl.jaas.config]=literal"))
+        .run(
+            context ->
+                assertThat(
+                        context
+                            .getBean(ConsumerFactory.class)
+                            .getConfigurationProperties()
+                            .get("sasl.jaas.config"))
+                    .isEqualTo(
+                        context
+                            .getBean(KafkaAdmin.class)
+                            .getConfigurationProperties()
+                            .get("sasl.jaas.config"))
+                    .isNotNull());
   }
 
   @Test

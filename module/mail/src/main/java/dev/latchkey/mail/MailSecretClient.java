@@ -54,7 +54,7 @@ final class MailSecretClient implements BootLogin, ReplacingSecretClient<MailSen
     }
     if (StringUtils.hasText(original.getPassword())) {
       throw OwnCredentials.password(
-          credentials, "the mail sender '%s'".formatted(bean), environment, "spring.mail.password");
+          credentials, "the mail sender '%s'".formatted(bean), environment);
     }
     RotatingCredentials own =
         StringUtils.hasText(original.getUsername())

@@ -3,11 +3,14 @@ package dev.latchkey.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
+import dev.latchkey.test.internal.Inherited;
 import jakarta.mail.Session;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.NestedExceptionUtils;
@@ -91,6 +94,18 @@ class MailSecretTests {
   @Test
   void failsWhenNoneOfSeveralSendersIsPrimary() {
     fails(withTwoSenders(), "none is primary: orders, news", "latchkey.mail.senders.orders.secret");
+  }
+
+  @Test
+  void replacesAnInheritedPassword() {
+    runner
+        .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
+        .withPropertyValues("latchkey.store.type=memory")
+        .withInitializer(Inherited.properties("spring.mail.password=" + Inherited.ABSENT))
+        .run(
+            context ->
+                assertThat(context.getBean(JavaMailSenderImpl.class).getUsername())
+                    .isEqualTo("shop"));
   }
 
   @Test

@@ -74,7 +74,7 @@ final class DetailsSecretClient
       throw OwnCredentials.inUrl(credentials, CLIENT, environment, "spring.mongodb.uri");
     }
     if (!ObjectUtils.isEmpty(properties.getPassword())) {
-      throw OwnCredentials.password(credentials, CLIENT, environment, "spring.mongodb.password");
+      throw OwnCredentials.password(credentials, CLIENT, environment);
     }
     if (uri != null && WITHOUT_PASSWORD.matcher(uri).find()) {
       return details; // the client is refused, with a better message than the driver's

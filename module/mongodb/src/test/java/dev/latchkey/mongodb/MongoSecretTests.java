@@ -7,10 +7,12 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.internal.MongoClientImpl;
 import com.mongodb.connection.TransportSettings;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.FixedSecret;
+import dev.latchkey.test.internal.Inherited;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,17 @@ final class MongoSecretTests {
     assertThat(lastClient(output))
         .contains("mechanism=%s, userName='app', source='%s'".formatted(mechanism, source));
     assertThat(output).doesNotContain(CANARY);
+  }
+
+  @Test
+  void replacesAnInheritedPassword(CapturedOutput output) {
+    runner()
+        .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
+        .withPropertyValues("latchkey.store.type=memory")
+        .withInitializer(Inherited.properties("spring.mongodb.password=" + Inherited.ABSENT))
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(lastClient(output)).contains("userName='app'");
   }
 
   @Test

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
@@ -40,8 +39,7 @@ final class Registrations {
     String id = registration.getRegistrationId();
     String client = "the client registration '%s'".formatted(id);
     if (StringUtils.hasText(registration.getClientSecret())) {
-      throw OwnCredentials.password(
-          rotating, client, environment, PROPERTY.formatted(dashed(id), "client-secret"));
+      throw OwnCredentials.password(rotating, client, environment);
     }
     ClientAuthenticationMethod method = registration.getClientAuthenticationMethod();
     if (WITHOUT_SECRET.contains(method) || (isPublic(registration) && namesMethod(id))) {
@@ -53,10 +51,6 @@ final class Registrations {
                   rotating.property("secret")));
     }
     credentials.put(id, rotating.withDefaultUsername(registration.getClientId()));
-  }
-
-  private static String dashed(String id) {
-    return ConfigurationPropertyName.adapt(id, '.').toString();
   }
 
   private boolean namesMethod(String id) {

@@ -3,9 +3,11 @@ package dev.latchkey.oauth2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.test.internal.FixedSecret;
+import dev.latchkey.test.internal.Inherited;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -169,6 +171,19 @@ final class OAuth2ClientSecretTests {
         runner.withPropertyValues("latchkey.oauth2.clients.othre.secret=shop"),
         "there is no client registration named 'othre' (found myShop, other)",
         "Did you mean latchkey.oauth2.clients.other?");
+  }
+
+  @Test
+  void replacesAnInheritedClientSecret() {
+    runner
+        .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
+        .withPropertyValues("latchkey.store.type=memory")
+        .withInitializer(Inherited.properties(SHOP + "client-secret=" + Inherited.ABSENT))
+        .run(
+            context ->
+                assertThat(context.getBean(InMemoryClientRegistrationRepository.class))
+                    .extracting(ClientRegistration::getClientSecret)
+                    .containsExactlyInAnyOrder(CANARY, "fixed"));
   }
 
   @Test

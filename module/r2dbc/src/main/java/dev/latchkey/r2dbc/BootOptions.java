@@ -128,12 +128,7 @@ final class BootOptions implements BootLogin, SecretClient<ConnectionFactoryOpti
   ConnectionFactoryOptions options(RotatingCredentials credentials) {
     ConnectionFactoryOptions options = Objects.requireNonNull(captured).build();
     if (!PLACEHOLDER.equals(options.getValue(PASSWORD))) {
-      throw OwnCredentials.password(
-          credentials,
-          CLIENT,
-          environment,
-          "spring.r2dbc.password",
-          "spring.r2dbc.properties.password");
+      throw OwnCredentials.password(credentials, CLIENT, environment);
     }
     return ConnectionFactoryOptions.builder()
         .from(options, option -> !PLACEHOLDER.equals(options.getValue(option)))

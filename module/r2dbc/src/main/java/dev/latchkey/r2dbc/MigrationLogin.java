@@ -3,6 +3,7 @@ package dev.latchkey.r2dbc;
 import dev.latchkey.client.ReplacingSecretClient;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.client.internal.OwnCredentials;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -57,12 +58,12 @@ abstract class MigrationLogin<T> implements ReplacingSecretClient<T> {
   }
 
   private @Nullable String property(String name) {
-    return environment.getProperty(tool + "." + name);
+    return OwnCredentials.unlessReplaced(tool + "." + name, environment);
   }
 
   @Override
   public T replace(T details, String bean, RotatingCredentials credentials) {
-    String username = environment.getProperty("spring.r2dbc.username");
+    String username = OwnCredentials.unlessReplaced("spring.r2dbc.username", environment);
     return with(details, credentials.withDefaultUsername(username).current());
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.r2dbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.Inherited;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,20 @@ class MigrationIntegrationTests {
   @Test
   void liquibaseMigratesWithTheSecret() {
     runner(LiquibaseAutoConfiguration.class).run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(database.owner(table)).isEqualTo(user);
+  }
+
+  @Test
+  void flywayMigratesWithTheSecretWhenItPointsToAnInheritedLogin() {
+    runner(FlywayAutoConfiguration.class)
+        .withInitializer(
+            Inherited.properties(
+                "spring.r2dbc.username=developer",
+                "spring.r2dbc.password=" + Inherited.ABSENT,
+                "spring.flyway.user=${spring.r2dbc.username}",
+                "spring.flyway.password=${spring.r2dbc.password}"))
+        .run(context -> assertThat(context).hasNotFailed());
 
     assertThat(database.owner(table)).isEqualTo(user);
   }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.test.internal.Inherited;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactories;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.r2dbc.ConnectionFactoryBuilder;
 import org.springframework.boot.r2dbc.ConnectionFactoryDecorator;
 import org.springframework.boot.r2dbc.autoconfigure.ConnectionFactoryOptionsBuilderCustomizer;
@@ -234,6 +237,18 @@ class R2dbcSecretTests {
         withUrl(url),
         "the URL of the connection factory from spring.r2dbc.url",
         "Remove them from the URL.");
+  }
+
+  @Test
+  void replacesAnInheritedLogin() {
+    withUrl("r2dbc:%s")
+        .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
+        .withPropertyValues("latchkey.store.type=memory")
+        .withInitializer(
+            Inherited.properties(
+                "spring.r2dbc.username=" + Inherited.ABSENT,
+                "spring.r2dbc.password=" + Inherited.ABSENT))
+        .run(context -> assertThat(user(context)).isEqualTo("APP"));
   }
 
   @Test

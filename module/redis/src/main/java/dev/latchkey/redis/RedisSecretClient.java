@@ -2,6 +2,7 @@ package dev.latchkey.redis;
 
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.SecretClient;
+import dev.latchkey.client.internal.OwnCredentials;
 import dev.latchkey.client.login.internal.BootLogin;
 import java.util.List;
 import org.slf4j.Logger;
@@ -80,7 +81,7 @@ final class RedisSecretClient
           LOGS_COMMANDS);
     }
     // Next to a URL, Spring Boot leaves this property out of the factory's configuration.
-    String username = environment.getProperty(bootPrefix() + ".username");
+    String username = OwnCredentials.unlessReplaced(bootPrefix() + ".username", environment);
     RotatingRedisCredentials provider =
         new RotatingRedisCredentials(credentials).withDefaultUsername(username);
     rejections.report(provider);

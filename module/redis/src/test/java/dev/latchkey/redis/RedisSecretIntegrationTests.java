@@ -10,6 +10,7 @@ import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.ConnectionDetailsContract;
+import dev.latchkey.test.internal.Inherited;
 import dev.latchkey.test.internal.MountedVolume;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
@@ -343,6 +344,21 @@ final class RedisSecretIntegrationTests {
   }
 
   @Test
+  void replacesAnInheritedLogin(CapturedOutput output) {
+    makeUser("user1", "first");
+
+    try (ConfigurableApplicationContext application =
+        builder("", List.of(Application.class))
+            .properties(
+                "spring.data.redis.username=" + Inherited.ABSENT,
+                "spring.data.redis.password=" + Inherited.ABSENT)
+            .run("--latchkey.redis.secret=cache")) {
+      assertThat(whoAmI(application.getBean(StringRedisTemplate.class))).isEqualTo("user1");
+    }
+    assertThat(output).doesNotContain("has no effect");
+  }
+
+  @Test
   void warnsOfSpringBootsLoginWhichTheSecretReplaces(CapturedOutput output) {
     application("cache", Application.class, "spring.data.redis.url=redis://127.0.0.1:" + port)
         .close();
@@ -458,6 +474,11 @@ final class RedisSecretIntegrationTests {
 
   private static ConfigurableApplicationContext application(
       String secret, List<Class<?>> configurations, String... properties) {
+    return builder(secret, configurations)
+        .run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+  }
+
+  private static SpringApplicationBuilder builder(String secret, List<Class<?>> configurations) {
     return new SpringApplicationBuilder(configurations.toArray(Class<?>[]::new))
         .properties(
             "latchkey.store.type=memory",
@@ -465,8 +486,7 @@ final class RedisSecretIntegrationTests {
             "latchkey.secrets.cache.reference=vault@secret/cache",
             "latchkey.redis.secret=" + secret,
             "spring.data.redis.host=127.0.0.1",
-            "spring.data.redis.port=" + port)
-        .run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+            "spring.data.redis.port=" + port);
   }
 
   private static void write(

@@ -1,5 +1,6 @@
 package dev.latchkey.client.login.internal;
 
+import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.property.internal.IgnoredSettings;
 
 /**
@@ -18,16 +19,19 @@ public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasU
     }
   }
 
-  /** Warns of Spring Boot's properties of the client. */
+  /** Warns of Spring Boot's properties of the client, but not of those that it only inherits. */
   public void warnOf(BootLogin boot) {
     String prefix = boot.bootPrefix();
     String provided =
         "the client logs in with %s. Remove it, unless another bean or the latchkey command needs it"
             .formatted(secret);
-    if (hasUsername) {
+    InheritedLogins replaced = InheritedLogins.in(settings.environment());
+    if (hasUsername && !replaced.isInherited(prefix + ".username")) {
       settings.warn(provided, prefix, "username");
     }
-    settings.warn(provided, prefix, "password");
+    if (!replaced.isInherited(prefix + ".password")) {
+      settings.warn(provided, prefix, "password");
+    }
     for (String url : boot.bootUrls()) {
       settings.warnOfPasswordIn(provided, prefix + "." + url);
     }

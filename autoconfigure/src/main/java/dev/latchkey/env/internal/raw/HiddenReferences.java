@@ -123,6 +123,10 @@ public final class HiddenReferences {
             logger.debug("Property {} was not examined: {}", name, ex.getClass().getName());
           }
         });
+    found.values().removeIf(List::isEmpty);
+    if (!found.isEmpty()) {
+      found.keySet().removeIf(InheritedLogins.in(properties)::isUnused);
+    }
     return found.values().stream().flatMap(List::stream).toList();
   }
 

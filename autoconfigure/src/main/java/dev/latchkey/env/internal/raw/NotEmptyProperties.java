@@ -89,7 +89,12 @@ public final class NotEmptyProperties {
   }
 
   private List<String> names() {
-    return Binder.get(environment).bind(PROPERTY, Bindable.listOf(String.class)).orElse(List.of());
+    List<String> names = new ArrayList<>();
+    Binder.get(environment).bind(PROPERTY, Bindable.listOf(String.class)).ifBound(names::addAll);
+    if (!names.isEmpty()) {
+      names.removeIf(InheritedLogins.in(properties)::isUnused);
+    }
+    return names;
   }
 
   private PropertyLayers layers() {

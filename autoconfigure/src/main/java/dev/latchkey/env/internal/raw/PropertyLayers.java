@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -28,15 +30,18 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.ResourcePropertySource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The raw values of an environment with their sources, as they are or without one value. Looks up
@@ -62,10 +67,14 @@ final class PropertyLayers {
 
   private final List<Layer> layers;
   private final List<Value> removed;
+  private final SingletonSupplier<List<String>> names;
 
   private PropertyLayers(List<Layer> layers, List<Value> removed) {
     this.layers = layers;
     this.removed = removed;
+    this.names =
+        SingletonSupplier.of(
+            () -> layers.stream().flatMap(each -> namesIn(each.relaxed())).distinct().toList());
   }
 
   /**
@@ -73,21 +82,27 @@ final class PropertyLayers {
    */
   static PropertyLayers of(
       ConfigurableEnvironment environment, Function<SecretReference, Set<String>> fields) {
+    return of(new RawProperties(environment), fields, it -> onlyRepeatsVariables(it, environment));
+  }
+
+  /** Returns layers from which no variable will be removed. */
+  static PropertyLayers of(RawProperties properties) {
+    return of(properties, path -> Set.of(), source -> false);
+  }
+
+  private static PropertyLayers of(
+      RawProperties properties,
+      Function<SecretReference, Set<String>> fields,
+      Predicate<PropertySource<?>> repeats) {
     boolean hasPackaged =
-        environment.getPropertySources().stream()
+        StreamSupport.stream(properties.spliterator(), false)
             .anyMatch(each -> PACKAGED.matcher(each.getName()).matches());
     List<Layer> layers = new ArrayList<>();
-    for (ConfigurationPropertySource each :
-        ConfigurationPropertySources.from(new RawProperties(environment))) {
+    for (ConfigurationPropertySource each : ConfigurationPropertySources.from(properties)) {
       if (each.getUnderlyingSource() instanceof ImportedPropertySource imported) {
         layers.add(Layer.of(asReferences(imported, fields), true));
       } else if (each.getUnderlyingSource() instanceof PropertySource<?> source) {
-        layers.add(
-            new Layer(
-                source,
-                each,
-                isOwn(source, hasPackaged),
-                onlyRepeatsVariables(source, environment)));
+        layers.add(new Layer(source, each, isOwn(source, hasPackaged), repeats.test(source)));
       }
     }
     return new PropertyLayers(layers, List.of());
@@ -155,13 +170,39 @@ final class PropertyLayers {
     Set<String> found = new LinkedHashSet<>();
     forEachConfigured(
         (name, text) -> {
-          if (Stream.concat(
-                  Stream.of(name), PLACEHOLDER_NAME.matcher(text).results().map(MatchResult::group))
+          if (Stream.concat(Stream.of(name), placeholdersIn(text))
               .anyMatch(each -> withoutSeparators(each).equalsIgnoreCase(wanted))) {
             found.add(name);
           }
         });
     return found;
+  }
+
+  /** Returns the names in the placeholders of a text, also of those in fallbacks. */
+  static Stream<String> placeholdersIn(String text) {
+    return PLACEHOLDER_NAME.matcher(text).results().map(MatchResult::group);
+  }
+
+  /** Returns the canonical names of the properties in all layers that list theirs. */
+  List<String> names() {
+    return names.obtain();
+  }
+
+  static Stream<String> namesIn(PropertySource<?> source) {
+    return source instanceof EnumerablePropertySource
+        ? namesIn(ConfigurationPropertySource.from(source))
+        : Stream.empty();
+  }
+
+  private static Stream<String> namesIn(@Nullable ConfigurationPropertySource source) {
+    return source instanceof IterableConfigurationPropertySource all
+        ? all.stream().map(ConfigurationPropertyName::toString)
+        : Stream.empty();
+  }
+
+  /** Returns whether a value is in a layer of higher precedence than another value. */
+  boolean outranks(Value value, Value other) {
+    return layers.indexOf(value.layer()) < layers.indexOf(other.layer());
   }
 
   static String withoutSeparators(String name) {

@@ -47,7 +47,7 @@ public final class ReferenceUses {
 
   /**
    * Searches the effective properties: those that are not overridden by a property source with
-   * higher precedence, in any spelling.
+   * higher precedence, in any spelling, and do not only supply {@link InheritedLogins}.
    */
   public static ReferenceUses in(RawProperties properties) {
     List<ConfigurationProperty> effective = new ArrayList<>();
@@ -66,6 +66,10 @@ public final class ReferenceUses {
         }
       }
       above.add(source);
+    }
+    if (!effective.isEmpty()) {
+      InheritedLogins logins = InheritedLogins.in(properties);
+      effective.removeIf(each -> logins.isUnused(each.getName().toString()));
     }
     return new ReferenceUses(properties, effective);
   }

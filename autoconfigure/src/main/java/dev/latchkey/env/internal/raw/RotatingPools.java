@@ -27,7 +27,7 @@ final class RotatingPools {
   private final List<String> beans;
 
   /**
-   * @param beans the names of the pools that have a secret, with an empty one for the primary pool
+   * @param beans the names of the pools to look for, with an empty one for the primary pool
    */
   RotatingPools(PropertyLayers layers, List<String> beans) {
     this.layers = layers;
@@ -42,25 +42,65 @@ final class RotatingPools {
     }
     String prefix = login.group(1);
     return isJdbc(prefix)
-        ? isNamedLikeABean(prefix) || countPools() <= beans.size()
+        ? isNamedLikeABean(prefix) || pools().count() <= beans.size()
         : isNamedLikeABean(prefix) && has(prefix + ".url");
   }
 
-  /** Pairs {@code app.datasource.reports} with the bean {@code reportsDataSource}. */
-  private boolean isNamedLikeABean(String prefix) {
-    Optional<String> name = distinctiveWord(prefix);
-    return name.isPresent()
-        && beans.stream().map(RotatingPools::distinctiveWord).anyMatch(name::equals);
+  /**
+   * Returns the bean whose username or password a property is, with an empty name for the primary
+   * pool. Unlike {@link #haveLogin}, it does not pair several pools by their number.
+   */
+  Optional<String> beanOf(String property) {
+    Matcher login = SETTING.matcher(property);
+    if (!login.matches() || login.group(2) == null) {
+      return Optional.empty();
+    }
+    String prefix = login.group(1);
+    boolean mayBePool =
+        isJdbc(prefix)
+            || layers
+                .property(prefix + ".url")
+                .filter(it -> !it.text().contains("://"))
+                .isPresent();
+    return beanNamedLike(prefix, beans, GENERAL_WORD)
+        .filter(bean -> mayBePool)
+        .or(() -> Optional.of("").filter(primary -> unnamed().toList().equals(List.of(prefix))));
   }
 
-  private static Optional<String> distinctiveWord(String name) {
+  /** Returns whether a pool without a password may be the primary pool, and not Spring Boot's. */
+  boolean mayHaveAnotherPrimary() {
+    return unnamed()
+        .filter(prefix -> !prefix.startsWith("spring.") || prefix.startsWith("spring.datasource."))
+        .anyMatch(
+            prefix ->
+                Stream.of("", ".hikari", ".configuration")
+                    .noneMatch(group -> has(prefix + group + ".password")));
+  }
+
+  private Stream<String> unnamed() {
+    return pools().filter(prefix -> !isNamedLikeABean(prefix));
+  }
+
+  private boolean isNamedLikeABean(String prefix) {
+    return beanNamedLike(prefix, beans, GENERAL_WORD).isPresent();
+  }
+
+  /** Pairs {@code app.datasource.reports} with the bean {@code reportsDataSource}. */
+  static Optional<String> beanNamedLike(String prefix, List<String> beans, Pattern general) {
+    Optional<String> name = distinctiveWord(prefix, general);
+    return beans.stream()
+        .filter(bean -> name.isPresent() && name.equals(distinctiveWord(bean, general)))
+        .findFirst();
+  }
+
+  private static Optional<String> distinctiveWord(String name, Pattern general) {
     return Stream.of(name.split("\\.", -1))
-        .map(each -> GENERAL_WORD.matcher(uniform(each)).replaceAll(""))
+        .map(each -> general.matcher(uniform(each)).replaceAll(""))
         .filter(each -> !each.isEmpty())
         .reduce((outer, inner) -> inner);
   }
 
-  private long countPools() {
+  private Stream<String> pools() {
     Set<String> prefixes = new HashSet<>(Set.of("spring.datasource"));
     layers.forEachConfigured(
         (name, text) -> {
@@ -69,7 +109,7 @@ final class RotatingPools {
             prefixes.add(setting.group(1));
           }
         });
-    return prefixes.stream().filter(this::isJdbc).count();
+    return prefixes.stream().filter(this::isJdbc);
   }
 
   private boolean isJdbc(String prefix) {

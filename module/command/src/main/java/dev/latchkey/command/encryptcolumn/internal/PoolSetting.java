@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.env.internal.raw.InheritedLogins;
 import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -27,8 +28,10 @@ enum PoolSetting {
     boolean isHikari =
         environment.getProperty("spring.datasource.type", "Hikari").contains("Hikari");
     boolean isReplaced = isVariable(general, environment) && !isVariable(ofHikari, environment);
-    return Optional.ofNullable(isHikari && !isReplaced ? environment.getProperty(ofHikari) : null)
-        .or(() -> Optional.ofNullable(environment.getProperty(general)));
+    return Optional.of(ofHikari)
+        .filter(it -> isHikari && !isReplaced)
+        .flatMap(it -> InheritedLogins.valueOf(it, environment))
+        .or(() -> InheritedLogins.valueOf(general, environment));
   }
 
   private static boolean isVariable(String name, Environment environment) {

@@ -1,0 +1,154 @@
+package dev.latchkey.env.internal.raw;
+
+import static dev.latchkey.env.internal.raw.UnusedLogins.uniform;
+
+import dev.latchkey.env.internal.imports.ImportedPropertySource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Pairs the properties of logins with the clients that have a rotating secret. It judges by
+ * properties alone, because the command has no beans to ask. A client is known by the prefix of its
+ * properties, such as {@code latchkey.redis}.
+ */
+final class ClientLogins {
+
+  private static final String POOL = "latchkey.datasource";
+  private static final String POOLS = "latchkey.datasources.";
+  private static final String SENDERS = "latchkey.mail.senders.";
+
+  /**
+   * The clients for the uniform names of Spring Boot's login properties. The name of the bean comes
+   * first, because it takes precedence.
+   */
+  private static final Map<Pattern, List<String>> OF_SPRING_BOOT =
+      Map.of(
+          Pattern.compile("springdatasource(?:hikari)?(?:password|username)"),
+          List.of(POOLS + "datasource", POOL),
+          Pattern.compile("springmail(?:password|username)"),
+          List.of(SENDERS + "mailsender", "latchkey.mail"),
+          Pattern.compile(
+              "spring(?:data)?(r2dbc|redis|rabbitmq|mongodb)(?:properties)?(?:password|username)"),
+          List.of("latchkey.$1"),
+          Pattern.compile("springkafka(?:producer|consumer|admin)?propertiessasljaasconfig"),
+          List.of("latchkey.kafka"),
+          Pattern.compile("springsecurityoauth2clientregistration([a-z0-9]+)clientsecret"),
+          List.of("latchkey.oauth2.clients.$1"));
+
+  private static final Pattern OF_SENDER =
+      Pattern.compile("(?!spring\\.)(.+)\\.(?:password|username)");
+
+  private static final Pattern SENDER_WORD = Pattern.compile("(?:java|^e)?mail|smtp|senders?");
+
+  private final PropertyLayers layers;
+  private final RawProperties properties;
+
+  /** The clients whose property is set, also to an empty value. */
+  private final List<String> clients;
+
+  ClientLogins(PropertyLayers layers, RawProperties properties) {
+    this.layers = layers;
+    this.properties = properties;
+    this.clients =
+        layers.names().stream()
+            .filter(ClientLogins::namesASecret)
+            .map(name -> name.replaceFirst("\\.secret$", "").replaceAll("\\[(.*)]", ".$1"))
+            .toList();
+  }
+
+  /** Returns false for most applications, and parses no name for that. */
+  static boolean mayBeIn(RawProperties properties) {
+    for (PropertySource<?> source : properties) {
+      if (source instanceof MapPropertySource map
+          ? Stream.of(map.getPropertyNames()).anyMatch(ClientLogins::namesASecret)
+          : !(source instanceof ImportedPropertySource)
+              && PropertyLayers.namesIn(source).anyMatch(ClientLogins::namesASecret)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean namesASecret(String name) {
+    return StringUtils.startsWithIgnoreCase(name, "latchkey")
+        && StringUtils.endsWithIgnoreCase(name, "secret");
+  }
+
+  /** Returns the client with a secret that one of Spring Boot's own properties configures. */
+  Optional<String> ofSpringBoot(String property) {
+    String name = uniform(property);
+    for (Map.Entry<Pattern, List<String>> each : OF_SPRING_BOOT.entrySet()) {
+      Matcher login = each.getKey().matcher(name);
+      if (login.matches()) {
+        return each.getValue().stream()
+            .flatMap(client -> find(login.replaceFirst(client)).stream())
+            .findFirst()
+            .filter(this::hasSecret);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the client with a secret that a username or a password belongs to, also below a prefix
+   * of the application. It returns none if in doubt, because another client may need that login.
+   */
+  Optional<String> of(String property) {
+    if (!property.contains(".")) {
+      return Optional.empty();
+    }
+    RotatingPools pools = new RotatingPools(layers, named(POOLS));
+    Optional<String> ofBoot = ofSpringBoot(property);
+    if (ofBoot.isPresent()) {
+      return ofBoot.filter(client -> !client.equals(POOL) || !pools.mayHaveAnotherPrimary());
+    }
+    return pools
+        .beanOf(property)
+        .flatMap(bean -> find(bean.isEmpty() ? POOL : POOLS + bean))
+        .or(() -> ofSender(property))
+        .filter(this::hasSecret);
+  }
+
+  private Optional<String> ofSender(String property) {
+    Matcher login = OF_SENDER.matcher(property);
+    return login.matches() && layers.property(login.group(1) + ".host").isPresent()
+        ? RotatingPools.beanNamedLike(login.group(1), named(SENDERS), SENDER_WORD)
+            .map(SENDERS::concat)
+        : Optional.empty();
+  }
+
+  /** Returns the names of the pools that have a secret, with an empty one for the primary pool. */
+  List<String> pools() {
+    List<String> pools = new ArrayList<>(named(POOLS));
+    pools.removeIf(bean -> !hasSecret(POOLS + bean));
+    find(POOL).filter(this::hasSecret).ifPresent(primary -> pools.add(""));
+    return pools;
+  }
+
+  private List<String> named(String prefix) {
+    return clients.stream()
+        .filter(client -> client.startsWith(prefix))
+        .map(client -> client.substring(prefix.length()))
+        .toList();
+  }
+
+  private Optional<String> find(String client) {
+    return clients.stream().filter(each -> uniform(each).equals(uniform(client))).findFirst();
+  }
+
+  private boolean hasSecret(String client) {
+    return layers
+        .property(client + ".secret")
+        .map(secret -> properties.resolveWithoutLookups(secret.text()))
+        .filter(name -> StringUtils.hasText(name) && !name.equals("false"))
+        .isPresent();
+  }
+}
