@@ -288,7 +288,7 @@ class AuditCommandTests {
       file.setLength(50 << 20);
     }
 
-    assertThat(audit().out()).contains("Note: dump.yaml is larger than 5 MB.", CONFIGURATION);
+    assertThat(audit().out()).contains("Note: dump.yaml is larger than 1 MiB.", CONFIGURATION);
   }
 
   @Test
@@ -329,7 +329,7 @@ class AuditCommandTests {
     assertThat(audit().code()).isZero();
     assertThat(audit("--fail-on-skipped").code()).isEqualTo(1);
     assertThat(audit("--fail-on-skipped", "--output", project.resolve("report").toString()).out())
-        .contains("Note: data/dump.sql is larger than 5 MB.", "Not read: 1 skipped file");
+        .contains("Note: data/dump.sql is larger than 5 MiB.", "Not read: 1 skipped file");
     assertThat(json("--format=JSON").at("/skipped").propertyNames()).containsOnly("data/dump.sql");
     assertThat(audit("--fail-on-skipped", "--exclude", "data/*.sql").code()).isZero();
     assertThat(audit("--exclude", "[").err()).startsWith("Invalid --exclude '['");

@@ -474,7 +474,7 @@ class MigrateCommandTests {
 
     assertThat(migrate("--apply").out())
         .contains("application-eu.yml: not changed, since it is a symbolic link")
-        .contains("application-big.properties: not changed, since it is larger than 5 MB");
+        .contains("application-big.properties: not changed, since it is larger than 1 MiB");
     assertThat(outside).hasContent("eu.password: 3uro");
   }
 

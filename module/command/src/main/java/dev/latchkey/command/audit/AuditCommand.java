@@ -9,6 +9,7 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.edit.Changes;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Finding;
@@ -17,6 +18,7 @@ import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.internal.Printable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,7 +103,8 @@ public final class AuditCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path directory = project.directory();
-    SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
+    PropertyMetadata metadata = PropertyMetadata.on(directory, classPath);
+    SecretRules rules = new SecretRules(metadata);
     Scan scan;
     Audit audit;
     try (Progress progress = console.progress()) {
@@ -113,9 +116,12 @@ public final class AuditCommand implements Callable<Integer> {
               rules,
               progress);
       if (writeBaseline) {
-        save(directory.resolve(BASELINE), Baseline.text(scan.hits()));
+        String baseline = Baseline.text(scan.hits());
+        FileLimit.OTHER.check(
+            baseline.getBytes(StandardCharsets.UTF_8).length, "The new " + BASELINE);
+        save(directory.resolve(BASELINE), baseline);
       }
-      audit = audit(directory, scan, progress);
+      audit = audit(directory, scan, metadata, progress);
     }
     if (writeBaseline) {
       tell("Wrote " + BASELINE);
@@ -164,10 +170,12 @@ public final class AuditCommand implements Callable<Integer> {
     }
   }
 
-  private Audit audit(Path directory, Scan scan, Progress progress) throws IOException {
+  private Audit audit(Path directory, Scan scan, PropertyMetadata metadata, Progress progress)
+      throws IOException {
     List<Hit> remaining = Baseline.remaining(directory.resolve(BASELINE), scan.hits());
     Optional<Set<Hit>> committed = GitHistory.committed(directory, remaining, progress);
     Map<String, String> notes = new LinkedHashMap<>(scan.notes());
+    notes.putAll(metadata.skipped());
     if (committed.isEmpty()) {
       notes.put("Git's history", "not available, so it was not searched");
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.nio.charset.CharacterCodingException;
 import java.util.Optional;
@@ -45,6 +46,12 @@ final class ConfigurationErrors {
     if (ex.getCause() instanceof CharacterCodingException) {
       return new LatchkeyException(
           file + " is not UTF-8", "Save it as UTF-8, which Spring Boot requires of YAML files.");
+    }
+    Optional<String> nesting = FileLimit.nesting(ex);
+    if (nesting.isPresent()) {
+      return new LatchkeyException(
+          "%s is %s, which is the most that Spring Boot reads".formatted(file, nesting.get()),
+          "Join the names of several levels with dots.");
     }
     String line =
         ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -24,8 +25,9 @@ public final class Failures {
 
   private Failures() {}
 
-  static void print(Exception ex, Launcher launcher, PrintWriter err) {
+  static void print(Throwable ex, Launcher launcher, PrintWriter err) {
     explained(ex)
+        .or(() -> exhausted(ex))
         .ifPresentOrElse(
             failure ->
                 err.printf(
@@ -54,6 +56,26 @@ public final class Failures {
         .filter(type::isInstance)
         .map(type::cast)
         .findFirst();
+  }
+
+  /** The last resort for an input that is within all limits. */
+  private static Optional<LatchkeyException> exhausted(Throwable ex) {
+    return cause(ex, OutOfMemoryError.class)
+        .map(each -> exhausted("memory", "large", "-Xmx2g"))
+        .or(
+            () ->
+                cause(ex, StackOverflowError.class)
+                    .map(each -> exhausted("stack space", "deeply nested", "-Xss64m")));
+  }
+
+  private static LatchkeyException exhausted(String resource, String cause, String option) {
+    Optional<String> file = FileLimit.takeLastRead();
+    return new LatchkeyException(
+        "The command ran out of "
+            + resource
+            + file.map(". The last file that it read is "::concat).orElse(""),
+        "Check whether a file or a value is unusually %s. To give Java more, set JAVA_TOOL_OPTIONS to %s."
+            .formatted(cause, option));
   }
 
   private static LatchkeyException unresolved(String placeholder) {

@@ -81,6 +81,11 @@ final class FilteredResources extends DefaultResourceLoader {
     return lastRead;
   }
 
+  private static InputStream checked(byte[] content, String name) {
+    FileLimit.checkAliases(content, name);
+    return new ByteArrayInputStream(content);
+  }
+
   private static String filtered(String text, Path module) {
     return NAME.matcher(text)
         .replaceAll(
@@ -94,7 +99,7 @@ final class FilteredResources extends DefaultResourceLoader {
     try {
       Path pom = module.resolve("pom.xml");
       Matcher artifact =
-          ARTIFACT.matcher(Files.exists(pom) ? Files.readString(pom, ISO_8859_1) : "");
+          ARTIFACT.matcher(Files.exists(pom) ? new String(FileLimit.read(pom), ISO_8859_1) : "");
       return artifact.find() ? artifact.group("name") : String.valueOf(module.getFileName());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
@@ -117,9 +122,9 @@ final class FilteredResources extends DefaultResourceLoader {
       Path file = getFile().toPath();
       lastRead = (file.startsWith(module) ? project.relativize(file) : file).toString();
       // any byte is a character in ISO 8859-1
-      String text = new String(FileLimit.read(super.getInputStream(), lastRead), ISO_8859_1);
-      return new ByteArrayInputStream(
-          (filters ? filtered(text, module) : text).getBytes(ISO_8859_1));
+      String text =
+          new String(FileLimit.CONFIGURATION.read(super.getInputStream(), lastRead), ISO_8859_1);
+      return checked((filters ? filtered(text, module) : text).getBytes(ISO_8859_1), lastRead);
     }
   }
 
@@ -131,8 +136,8 @@ final class FilteredResources extends DefaultResourceLoader {
 
     @Override
     public InputStream getInputStream() throws IOException {
-      return new ByteArrayInputStream(
-          FileLimit.read(super.getInputStream(), CLASSPATH_URL_PREFIX + getPath()));
+      String name = CLASSPATH_URL_PREFIX + getPath();
+      return checked(FileLimit.CONFIGURATION.read(super.getInputStream(), name), name);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,6 +27,17 @@ public record Invocation(Launcher launcher, Map<String, String> variables, @Null
 
   /** Runs a command and returns its exit code. */
   public int run(Class<?> command, PrintWriter out, PrintWriter err, String... arguments) {
+    try {
+      return execute(command, out, err, arguments);
+    } catch (OutOfMemoryError | StackOverflowError ex) {
+      Failures.print(ex, launcher, err);
+      return CommandLine.ExitCode.SOFTWARE;
+    } finally {
+      FileLimit.takeLastRead();
+    }
+  }
+
+  private int execute(Class<?> command, PrintWriter out, PrintWriter err, String... arguments) {
     return model(command, arguments.length == 0 ? "" : arguments[0])
         .registerConverter(Path.class, HomeDirectory.of(variables)::expand)
         .setOut(out)

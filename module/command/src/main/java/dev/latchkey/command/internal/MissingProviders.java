@@ -2,6 +2,7 @@ package dev.latchkey.command.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.KmsProvider;
@@ -86,7 +87,7 @@ public record MissingProviders(ApplicationResources resources) {
     Path factories = module.resolve("src/main/resources/META-INF/spring.factories");
     try {
       return Files.exists(factories)
-          && Files.readString(factories, ISO_8859_1).contains(port.getName());
+          && new String(FileLimit.read(factories), ISO_8859_1).contains(port.getName());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }

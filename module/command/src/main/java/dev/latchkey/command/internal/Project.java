@@ -80,6 +80,8 @@ public final class Project {
 
   private @Nullable Build build;
 
+  private boolean isBuildChecked;
+
   private @Nullable List<Path> applications;
 
   private @Nullable ApplicationResources resources;
@@ -216,6 +218,10 @@ public final class Project {
 
   /** Reads the configuration files for other profiles. */
   public ConfigurableEnvironment environment(Selection selection) {
+    if (!isBuildChecked) {
+      build().requireWithinLimits(); // the build says which libraries add to the configuration
+      isBuildChecked = true;
+    }
     try {
       return new ProjectConfiguration(directory(), configurationNames(), variables())
           .read(

@@ -6,6 +6,7 @@ import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.sealed.internal.SealedSettings;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.ConfigTreePropertySource;
+import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -35,6 +40,12 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
 
   ConfigurableEnvironment read(Selection selection, ApplicationResources classPath)
       throws IOException {
+    checkFilesOfWildcard(selection, classPath);
+    return read(selection, classPath, ";optional:%1$sconfig/*/");
+  }
+
+  private ConfigurableEnvironment read(
+      Selection selection, ApplicationResources classPath, String wildcard) throws IOException {
     String root = directory.toUri().toString();
     Map<String, Object> settings = new HashMap<>();
     settings.put(ServerImports.PROPERTY, true);
@@ -42,7 +53,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     settings.put("spring.config.name", String.join(",", names));
     settings.put(
         "spring.config.location",
-        "optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/;optional:%1$sconfig/*/"
+        ("optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/" + wildcard)
             .formatted(root, root + "src/main/resources/")
             .replace(root, root.replace(",", "%2C").replace(";", "%3B").replace("*", "%2A")));
     if (!selection.profiles().isEmpty()) {
@@ -59,13 +70,12 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
         .replace(VARIABLES, new SystemEnvironmentPropertySource(VARIABLES, visible));
     environment.getPropertySources().addFirst(new MapPropertySource("project", settings));
     FilteredResources files = new FilteredResources(classPath, classPath.classes());
-    checkFilesOfWildcard();
     try {
       ConfigDataEnvironmentPostProcessor.applyTo(environment, files, null, List.of());
     } catch (RuntimeException | StackOverflowError ex) {
       throw ConfigurationErrors.explain(ex, files.lastRead());
     }
-    new TokenFiles(variables).refuseImports(environment);
+    checkConfigTrees(environment);
     environment
         .getPropertySources()
         .addFirst(new MapPropertySource("paths", paths(environment, classPath)));
@@ -76,11 +86,50 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
   }
 
   /** Spring Boot opens the files in the directories below {@code config} without our loader. */
-  private void checkFilesOfWildcard() {
-    Directories.children(directory.resolve("config"))
-        .flatMap(each -> Directories.children(each.toPath()))
-        .filter(file -> new ProjectLayout(names).isConfiguration(file.getName()))
-        .forEach(file -> FileLimit.check(file.length(), file.getPath()));
+  private void checkFilesOfWildcard(Selection selection, ApplicationResources classPath)
+      throws IOException {
+    List<File> files =
+        Directories.children(directory.resolve("config"))
+            .flatMap(each -> Directories.children(each.toPath()))
+            .filter(
+                file ->
+                    file.isFile()
+                        && file.canRead()
+                        && new ProjectLayout(names).isConfiguration(file.getName()))
+            .toList();
+    for (File file : files) {
+      try {
+        FileLimit.checkAliases(FileLimit.read(file.toPath()), file.getPath());
+      } catch (FileLimit.Exceeded ex) {
+        if (isLoaded(file.getName().replaceFirst("\\.\\w+$", ""), read(selection, classPath, ""))) {
+          throw ex;
+        }
+      }
+    }
+  }
+
+  private boolean isLoaded(String file, ConfigurableEnvironment environment) {
+    String[] active = environment.getActiveProfiles();
+    return names.contains(file)
+        || Stream.of(active.length == 0 ? environment.getDefaultProfiles() : active)
+            .anyMatch(profile -> names.stream().anyMatch(it -> file.equals(it + "-" + profile)));
+  }
+
+  /** Spring Boot reads the file of such a property when it is asked for the value. */
+  private void checkConfigTrees(ConfigurableEnvironment environment) throws IOException {
+    TokenFiles tokens = new TokenFiles(variables);
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (source instanceof ConfigTreePropertySource tree) {
+        for (String name : tree.getPropertyNames()) {
+          if (tree.getOrigin(name) instanceof TextResourceOrigin origin
+              && origin.getResource() != null) {
+            File file = origin.getResource().getFile();
+            tokens.refuseImport(file.toPath());
+            FileLimit.OTHER.check(file.length(), file.getPath());
+          }
+        }
+      }
+    }
   }
 
   /** The application runs in its directory, and the command may not. */

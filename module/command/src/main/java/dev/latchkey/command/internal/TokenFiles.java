@@ -12,11 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.springframework.boot.env.ConfigTreePropertySource;
-import org.springframework.boot.origin.TextResourceOrigin;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.PropertySource;
-import org.springframework.core.io.Resource;
 
 /**
  * The files in which a project could find the user's token: the one that {@code vault login}
@@ -85,20 +80,12 @@ final class TokenFiles {
     }
   }
 
-  /** Fails if {@code configtree:} turns a token file into a property. */
-  void refuseImports(ConfigurableEnvironment environment) throws IOException {
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      if (source instanceof ConfigTreePropertySource tree) {
-        for (String name : tree.getPropertyNames()) {
-          Resource file =
-              tree.getOrigin(name) instanceof TextResourceOrigin text ? text.getResource() : null;
-          if (file != null && contains(file.getFile().getPath())) {
-            throw new LatchkeyException(
-                "spring.config.import reads %s, a file with your token".formatted(file.getFile()),
-                "Remove the import. To log in with your token, set VAULT_ADDR and VAULT_TOKEN.");
-          }
-        }
-      }
+  /** Fails if a file that {@code configtree:} turns into a property is a token file. */
+  void refuseImport(Path file) {
+    if (contains(file.toString())) {
+      throw new LatchkeyException(
+          "spring.config.import reads %s, a file with your token".formatted(file),
+          "Remove the import. To log in with your token, set VAULT_ADDR and VAULT_TOKEN.");
     }
   }
 }

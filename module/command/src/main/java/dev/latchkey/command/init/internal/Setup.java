@@ -16,6 +16,7 @@ import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.edit.NewProperties;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedFile;
@@ -23,7 +24,6 @@ import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.internal.disk.Development;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -318,7 +318,7 @@ final class Setup {
         keys.addText(
             resource,
             "the public backup key of " + joined.orElseThrow(),
-            Files.readString(other.get(), StandardCharsets.ISO_8859_1));
+            new String(FileLimit.read(other.get()), StandardCharsets.ISO_8859_1));
       } else {
         keys.addBackupKey(resource, offlineKey());
       }

@@ -98,6 +98,12 @@ public final class Build {
     return runtime().certain();
   }
 
+  /** Fails if a build file of the project or of one of its libraries is too large to be read. */
+  public void requireWithinLimits() {
+    files.requireWithinLimits(directory);
+    runtime().possible().forEach(files::requireWithinLimits);
+  }
+
   public RuntimeModules runtime() {
     return graph.atRunTime(directory);
   }

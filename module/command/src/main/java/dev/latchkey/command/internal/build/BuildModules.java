@@ -198,8 +198,15 @@ final class BuildModules {
             },
             () ->
                 unreadablePoms.add(
-                    "%s cannot be read as XML, so the command may miss modules and their configuration. To find the cause, run `mvn validate`."
-                        .formatted(file)));
+                    files
+                        .refusal(file)
+                        .map(
+                            it ->
+                                "%s is %s, so the command may miss modules and their configuration."
+                                    .formatted(file, it.reason()))
+                        .orElse(
+                            "%s cannot be read as XML, so the command may miss modules and their configuration. To find the cause, run `mvn validate`."
+                                .formatted(file))));
     named(directory, "module", "subproject", "relativePath").forEach(this::addPom);
   }
 

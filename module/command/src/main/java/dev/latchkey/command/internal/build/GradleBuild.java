@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.command.internal.file.Comments;
+import dev.latchkey.command.internal.file.FileLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ record GradleBuild(String text) {
         .filter(it -> Files.exists(it) && !(Files.isRegularFile(it) && Files.isReadable(it)));
   }
 
-  private static Stream<Path> files(Path directory, Path root) {
+  static Stream<Path> files(Path directory, Path root) {
     return withParents(directory)
         .takeWhile(each -> each.startsWith(root))
         .flatMap(each -> FILES.stream().map(each::resolve));
@@ -163,7 +164,7 @@ record GradleBuild(String text) {
 
   private static String read(Path file) {
     try {
-      return Files.isRegularFile(file) ? Files.readString(file, ISO_8859_1) : "";
+      return Files.isRegularFile(file) ? new String(FileLimit.read(file), ISO_8859_1) : "";
     } catch (IOException ex) {
       return ""; // the migration says that the version is unknown
     }

@@ -1,6 +1,5 @@
 package dev.latchkey.command.internal.build;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.ByteArrayInputStream;
@@ -25,6 +24,9 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads the elements of a POM. */
 public final class PomXml {
+
+  /** The code of the parser's message, which is the same in every language. */
+  private static final String TOO_DEEP = "JAXP00010006";
 
   private PomXml() {}
 
@@ -66,11 +68,15 @@ public final class PomXml {
     }
   }
 
-  /** The root element; empty if the file is missing or cannot be read. */
+  /**
+   * The root element; empty if the file is missing or cannot be read.
+   *
+   * @throws FileLimit.Exceeded if the file is too large or too deep
+   */
   static Optional<Element> read(Path file) {
     try {
       return Files.isRegularFile(file) ? read(open(file, "pom.xml")) : Optional.empty();
-    } catch (IOException | LatchkeyException ex) {
+    } catch (IOException ex) {
       return Optional.empty();
     }
   }
@@ -81,20 +87,25 @@ public final class PomXml {
         TextFile.withoutMark(file.text())
             .strip()
             .replaceAll("&(?!(?:amp|lt|gt|quot|apos);)(?=\\w+;)", "&amp;");
-    return read(new InputSource(new ByteArrayInputStream(file.text().getBytes(file.charset()))))
-        .or(() -> read(new InputSource(new StringReader(lenient))));
+    return read(
+            new InputSource(new ByteArrayInputStream(file.text().getBytes(file.charset()))), file)
+        .or(() -> read(new InputSource(new StringReader(lenient)), file));
   }
 
-  private static Optional<Element> read(InputSource source) {
+  private static Optional<Element> read(InputSource source, TextFile file) {
     try {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
       factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
       factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+      factory.setAttribute("jdk.xml.maxElementDepth", String.valueOf(FileLimit.MAX_LEVELS));
       DocumentBuilder builder = factory.newDocumentBuilder();
       builder.setErrorHandler(new DefaultHandler()); // the default one prints
       return Optional.of(builder.parse(source).getDocumentElement());
     } catch (IOException | SAXException | ParserConfigurationException ex) {
+      if (String.valueOf(ex.getMessage()).startsWith(TOO_DEEP)) {
+        throw FileLimit.tooDeep(file.path().toString());
+      }
       return Optional.empty();
     }
   }

@@ -3,6 +3,7 @@ package dev.latchkey.command.internal.edit;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.BusyFiles;
 import dev.latchkey.internal.FileErrors;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class Changes {
     Changes changes = new Changes();
     try {
       work.run(changes);
-    } catch (IOException | RuntimeException ex) {
+    } catch (IOException | RuntimeException | Error ex) {
       boolean hasBegun = !changes.isEmpty();
       String result = changes.undo().orElse("The changes before that were undone.");
       if (hasBegun && ex instanceof LatchkeyException failure) {
@@ -87,9 +88,14 @@ public final class Changes {
     }
   }
 
-  /** Writes a report in place, since its path may be a device, a link or a mounted file. */
+  /**
+   * Writes a report in place, since its path may be a device, a link or a mounted file. A huge
+   * earlier report is not restored.
+   */
   public void overwrite(Path file, String text) throws IOException {
-    if (Files.isRegularFile(file) && Files.isWritable(file)) {
+    if (Files.isRegularFile(file)
+        && Files.isWritable(file)
+        && FileLimit.OTHER.allows(Files.size(file))) {
       byte[] before = Files.readAllBytes(file);
       undoWith(() -> run(file, () -> Files.write(file, before)));
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal.edit;
 
 import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
@@ -41,10 +42,11 @@ final class LoadedProperties {
     byte[] bytes =
         (isYaml ? text.replace('@', AT) : TextFile.withoutMark(text)).getBytes(file.charset());
     try {
+      FileLimit.checkAliases(bytes, file.name());
       LoadedProperties loaded = new LoadedProperties();
       loader.load(file.name(), new ByteArrayResource(bytes), file.charset()).forEach(loaded::add);
       return Optional.of(loaded);
-    } catch (IOException | RuntimeException | StackOverflowError ex) {
+    } catch (IOException | RuntimeException ex) {
       return Optional.empty(); // its message can quote a secret
     }
   }

@@ -5,44 +5,143 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Bounds the files that the command reads whole. It counts the bytes as they arrive, since a pipe
- * or a device has no size.
+ * Bounds the files that the command reads whole, so that a small heap is enough. It counts the
+ * bytes as they arrive, since a pipe or a device has no size.
  */
-public final class FileLimit {
+public enum FileLimit {
 
-  private static final int MEBIBYTES = 32;
+  /** Properties, YAML and variables, which take a hundred times their size once they are parsed. */
+  CONFIGURATION(1),
 
-  private static final int MAX_BYTES = MEBIBYTES << 20;
+  OTHER(5);
 
-  private FileLimit() {}
+  /** How deep the elements of a POM may be nested. */
+  public static final int MAX_LEVELS = 100;
+
+  private static final int MAX_SETTINGS = 250_000;
+
+  private static final Pattern NESTING =
+      Pattern.compile(
+          "(?:Nesting Depth exceeded max |Document nesting depth .*? allowed \\()(\\d+)");
+
+  private static final String SPLIT =
+      "Check that it is the right file. If it is, move its bulk data to a file of its own.";
+
+  /** An error of the JVM says nothing about its cause, and can occur long after the reading. */
+  private static final ThreadLocal<String> LAST_READ = new ThreadLocal<>();
+
+  private final int mebibytes;
+
+  FileLimit(int mebibytes) {
+    this.mebibytes = mebibytes;
+  }
+
+  /** Returns the limit of a file with a name. */
+  public static FileLimit of(String name) {
+    return switch (FileKind.of(name.replace('\\', '/'))) {
+      case PROPERTIES, YAML, VARIABLES -> CONFIGURATION;
+      default -> OTHER;
+    };
+  }
 
   /**
    * Returns the content of a file.
    *
-   * @throws LatchkeyException if it exceeds the limit
+   * @throws Exceeded if it exceeds the limit for its name
    */
   public static byte[] read(Path file) throws IOException {
-    return read(Files.newInputStream(file), file.toString());
+    return of(file.toString()).read(Files.newInputStream(file), file.toString());
   }
 
-  /** The same for a stream, which it closes. */
-  public static byte[] read(InputStream stream, String name) throws IOException {
+  /** Returns the content of a stream, and closes the stream. */
+  public byte[] read(InputStream stream, String name) throws IOException {
+    LAST_READ.set(name);
     try (stream) {
-      byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+      byte[] bytes = stream.readNBytes((mebibytes << 20) + 1);
       check(bytes.length, name);
       return bytes;
     }
   }
 
+  /** Fails if YAML exceeds its limit once each alias is a copy, as it is for Spring Boot. */
+  public static void checkAliases(byte[] content, String name) {
+    long added = name.endsWith(".properties") ? 0 : YamlAliases.addedBy(content);
+    if (added > 0 && !CONFIGURATION.allows(content.length + added)) {
+      throw new Exceeded(
+          name,
+          CONFIGURATION.reason() + " with its aliases expanded",
+          "Spring Boot copies the value of an anchor for each alias. Use fewer aliases, and none"
+              + " within its own anchor.");
+    }
+  }
+
+  public boolean allows(long size) {
+    return size <= mebibytes << 20;
+  }
+
+  /** Returns the limit, in words that follow "The file is". */
+  String reason() {
+    return "larger than %s MiB".formatted(mebibytes);
+  }
+
   /** Fails if a file of this size exceeds the limit. */
-  public static void check(long size, String name) {
-    if (size > MAX_BYTES) {
-      throw new LatchkeyException(
-          "%s is larger than %s MiB, which is the most that the command reads"
-              .formatted(name, MEBIBYTES),
-          "Check that it is the right file. If it is, move its bulk data to a file of its own.");
+  public void check(long size, String name) {
+    if (!allows(size)) {
+      throw new Exceeded(name, reason(), SPLIT);
+    }
+  }
+
+  /** Fails if the reader of a file has found too many settings. Each repeats its parents' names. */
+  static void check(List<Setting> settings) {
+    if (settings.size() > MAX_SETTINGS) {
+      throw new Exceeded(
+          Optional.ofNullable(LAST_READ.get()).orElse("A file"),
+          "longer than 250,000 values",
+          SPLIT);
+    }
+  }
+
+  /** Returns the limit of a parser of YAML or JSON, if it has failed because of the depth. */
+  public static Optional<String> nesting(RuntimeException failure) {
+    Matcher limit = NESTING.matcher(String.valueOf(failure.getMessage()));
+    return limit.lookingAt() ? Optional.of(deeperThan(limit.group(1))) : Optional.empty();
+  }
+
+  /** Returns the refusal of XML with more than {@link #MAX_LEVELS} levels. */
+  public static Exceeded tooDeep(String name) {
+    return new Exceeded(name, deeperThan(MAX_LEVELS), "Check that each element is closed.");
+  }
+
+  private static String deeperThan(Object levels) {
+    return "nested deeper than %s levels".formatted(levels);
+  }
+
+  /** Returns the name of the file that this thread has read last, and forgets it. */
+  public static Optional<String> takeLastRead() {
+    Optional<String> name = Optional.ofNullable(LAST_READ.get());
+    LAST_READ.remove();
+    return name;
+  }
+
+  /** A file is beyond a limit. A subcommand that can do without the file skips it. */
+  public static final class Exceeded extends LatchkeyException {
+
+    private final String reason;
+
+    private Exceeded(String file, String reason, String action) {
+      super("%s is %s, which is the most that the command reads".formatted(file, reason), action);
+      this.reason = reason;
+    }
+
+    /** Returns the limit, in words that follow "The file is". */
+    public String reason() {
+      return reason;
     }
   }
 }

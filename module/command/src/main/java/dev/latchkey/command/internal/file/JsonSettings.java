@@ -63,6 +63,7 @@ final class JsonSettings {
       String value = parser.hasToken(JsonToken.VALUE_NULL) ? "" : parser.getString();
       int end = (int) parser.currentLocation().getCharOffset();
       settings.add(new Setting(Form.DATA, 0, name, value, lines.at(start), start, end));
+      FileLimit.check(settings);
     }
   }
 

@@ -189,6 +189,7 @@ final class LineSettings {
         int start = offset + matcher.start(2);
         int end = offset + matcher.end(2);
         settings.add(new Setting(Form.VARIABLE, 0, matcher.group(1), value, line, start, end));
+        FileLimit.check(settings);
       }
     }
     return this;
@@ -224,6 +225,7 @@ final class LineSettings {
       String code = code(line);
       if (!code.isEmpty()) {
         settings.add(new Setting(Form.TEXT, 0, "", code, line, lines.start(line), lines.end(line)));
+        FileLimit.check(settings);
       }
     }
     return this;

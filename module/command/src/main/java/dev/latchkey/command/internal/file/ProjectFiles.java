@@ -42,8 +42,6 @@ public record ProjectFiles(
   private static final String WITH_NUL =
       "not UTF-8, since it has NUL bytes (convert it, as with `iconv -f UTF-16LE -t UTF-8`)";
 
-  private static final long MAX_SIZE = 5L << 20;
-
   /**
    * How JKS and JCEKS begin, and PKCS #12 and private keys in DER: with a sequence whose first
    * element is its version. That of a certificate is another sequence.
@@ -85,6 +83,8 @@ public record ProjectFiles(
             }
           } catch (IOException ex) {
             skipped.put(name, "not readable");
+          } catch (FileLimit.Exceeded ex) {
+            skipped.put(name, ex.reason());
           }
         });
   }
@@ -101,8 +101,8 @@ public record ProjectFiles(
       keyStores.put(name, file);
     } else if (isBinary) {
       binaries.add(name);
-    } else if (size > MAX_SIZE) {
-      skipped.put(name, "larger than %s MB".formatted(MAX_SIZE >> 20));
+    } else if (!FileLimit.of(name).allows(size)) {
+      skipped.put(name, FileLimit.of(name).reason());
     } else if (hasNul) {
       skipped.put(name, WITH_NUL);
       if (kind == FileKind.PROPERTIES) {

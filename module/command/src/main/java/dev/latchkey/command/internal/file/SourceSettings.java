@@ -126,6 +126,7 @@ final class SourceSettings {
     if (token.isLiteral() && !token.text().isBlank()) {
       block = !isJava && before[0].is("variable") ? name(token) : block;
       settings.add(setting(token));
+      FileLimit.check(settings);
     } else if (token.is("=") || (!isJava && token.is("by"))) {
       assigned = before[0].is("default") && !block.isEmpty() ? block : target();
       isAssigning = true;

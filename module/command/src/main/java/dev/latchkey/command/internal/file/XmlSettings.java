@@ -139,6 +139,7 @@ final class XmlSettings {
             .replace("&apos;", "'")
             .replace("&amp;", "&");
     settings.add(new Setting(Form.DATA, 0, name, value, lines.at(start), start, end));
+    FileLimit.check(settings);
   }
 
   private Matcher at(Pattern pattern, int start) {

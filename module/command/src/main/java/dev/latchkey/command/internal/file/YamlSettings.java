@@ -165,6 +165,7 @@ final class YamlSettings {
 
   private void add(Form form, String name, String value, int line, int start, int end) {
     settings.add(new Setting(form, document, name, value, line, start, end));
+    FileLimit.check(settings);
   }
 
   private void embedded(String name, String value, int line) {

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.rule;
 
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.UserPaths;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ public final class PropertyMetadata {
 
   private final Map<String, JsonNode> properties = new HashMap<>();
 
+  private final Map<String, String> skipped = new TreeMap<>();
+
   /**
    * Reads the metadata of jars and directories. One that has none, or does not exist, is not an
    * error.
@@ -61,13 +65,21 @@ public final class PropertyMetadata {
   }
 
   private void read(URL url) throws IOException {
-    try (var stream = url.openStream()) {
-      for (JsonNode each : JsonMapper.shared().readTree(stream).path("properties")) {
+    try {
+      byte[] json = FileLimit.OTHER.read(url.openStream(), url.toString());
+      for (JsonNode each : JsonMapper.shared().readTree(json).path("properties")) {
         properties.put(uniform(each.path("name").asString("")), each);
       }
     } catch (JacksonException ex) {
       // a broken file of a dependency changes nothing
+    } catch (FileLimit.Exceeded ex) {
+      skipped.put(url.toString(), ex.reason() + ", so its properties are judged without it");
     }
+  }
+
+  /** Returns why some metadata was not read, by its location. */
+  public Map<String, String> skipped() {
+    return skipped;
   }
 
   Stream<String> names() {

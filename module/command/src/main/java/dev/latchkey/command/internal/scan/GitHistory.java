@@ -1,10 +1,7 @@
 package dev.latchkey.command.internal.scan;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,11 +145,8 @@ public final class GitHistory {
             .redirectError(Redirect.DISCARD)
             .start();
     git.getOutputStream().close();
-    try (BufferedReader output =
-        new BufferedReader(new InputStreamReader(git.getInputStream(), ISO_8859_1))) {
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
-        lines.accept(line);
-      }
+    try (InputStream output = git.getInputStream()) {
+      OutputLines.read(output, lines);
     }
     return git.waitFor();
   }

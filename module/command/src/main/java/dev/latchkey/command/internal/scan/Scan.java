@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal.scan;
 
 import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
@@ -134,7 +135,9 @@ public record Scan(
     } catch (YAMLException | JacksonException ex) {
       if (!FileKind.isExample(file.name()) && !notes.containsKey(file.name())) {
         invalid.add(file.name());
-        notes.put(file.name(), "not valid " + file.kind().label() + position(ex));
+        notes.put(
+            file.name(),
+            FileLimit.nesting(ex).orElse("not valid " + file.kind().label() + position(ex)));
       }
       return file.lines();
     }

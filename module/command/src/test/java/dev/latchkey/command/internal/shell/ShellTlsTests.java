@@ -15,6 +15,6 @@ class ShellTlsTests {
     List<Variable> variables = List.of(new Variable("VAULT_CACERT", "/dev/zero"));
 
     assertThatThrownBy(() -> ShellTls.authoritiesIn(variables))
-        .hasMessageContaining("/dev/zero is larger than 32 MiB");
+        .hasMessageContaining("/dev/zero is larger than 5 MiB");
   }
 }
