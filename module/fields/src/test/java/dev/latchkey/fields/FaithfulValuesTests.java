@@ -108,6 +108,16 @@ class FaithfulValuesTests {
     return JsonNodeFactory.instance.objectNode().put("secret", number);
   }
 
+  private static JsonNode nested(int levels) {
+    return levels == 0
+        ? JsonNodeFactory.instance.stringNode("secret")
+        : JsonNodeFactory.instance.arrayNode().add(nested(levels - 1));
+  }
+
+  private static Object lists(int levels) {
+    return levels == 0 ? "secret" : List.of(lists(levels - 1));
+  }
+
   static Stream<Arguments> lossy() {
     return Stream.of(
         arguments(Page.class, Page.before("secret"), "Page.next"),
@@ -118,6 +128,8 @@ class FaithfulValuesTests {
             new Wallet(List.of(new Ignoring("4111", "secret")), List.of(new Masked())),
             "Wallet.masked[Masked].number"),
         arguments(Defaulting.class, Defaulting.without(), "Defaulting.country"),
+        arguments(JsonNode.class, nested(501), "more than 500 levels of nesting"),
+        arguments(List.class, lists(501), "more than 500 levels of nesting"),
         arguments(Pet.class, new Dog(), "Dog would not read back"),
         arguments(JsonNode.class, tree(new BigDecimal("12345678901234567.89")), "ObjectNode"),
         arguments(Shortening.class, new Shortening(), "Shortening.codes"),
@@ -257,6 +269,13 @@ class FaithfulValuesTests {
         .withMessageContainingAll("Cannot encrypt customer.data", where)
         .withMessageNotContaining("secret")
         .withNoCause();
+  }
+
+  @Test
+  void savesAValueWith500Levels() {
+    EncryptedColumn<JsonNode> column = cipher.column("customer", "data", JsonNode.class);
+
+    assertThat(column.fromText(column.toText(nested(500)))).hasToString(nested(500).toString());
   }
 
   static Stream<Object> faithful() {

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.exc.InvalidDefinitionException;
@@ -146,6 +148,15 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
       bytes = write(value);
       copy = read(bytes);
     } catch (JacksonException ex) { // its message may contain the value
+      if (ex instanceof StreamConstraintsException
+          && ex.getOriginalMessage().contains("nesting depth")) {
+        throw new UnfaithfulValueException(
+            "this %s has more than %s levels of nesting, which is the limit for JSON"
+                .formatted(
+                    value.getClass().getSimpleName(),
+                    StreamWriteConstraints.defaults().getMaxNestingDepth()),
+            "Store a flatter value. If an object refers back to its parent, annotate that field with @JsonBackReference.");
+      }
       throw new UnfaithfulValueException(
           "Jackson cannot write and read this %s (%s)"
               .formatted(value.getClass().getSimpleName(), ex.getClass().getSimpleName()),

@@ -124,7 +124,16 @@ public record VaultAnswer(
 
   /** Whether the request is refused because of its size, by Vault or by a proxy. */
   public boolean isTooLarge() {
-    return status == 413 || says("too large") || (says("JSON") && says("exceeds allowed"));
+    return status == 413
+        || says("too large")
+        || (says("JSON") && says("exceeds allowed"))
+        || says("exceeded maximum estimated memory")
+        || hasTooManyStrings();
+  }
+
+  /** Returns whether OpenBao refuses the request because of the number of its names and values. */
+  boolean hasTooManyStrings() {
+    return says("exceeded maximum number of strings");
   }
 
   /** Whether Vault denies permission: only its own response says anything about a token. */

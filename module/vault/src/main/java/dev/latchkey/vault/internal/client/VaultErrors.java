@@ -32,11 +32,18 @@ public record VaultErrors(
     if (status == 403) {
       return denied();
     }
+    if (answer.hasTooManyStrings()) {
+      return new ValueTooLargeException(
+          "%s: the request has more names and values than %s accepts".formatted(failure(), server),
+          "OpenBao accepts 1,000 strings in a request by default, so a path holds fewer than 500"
+              + " fields. Split the secrets into several paths, or raise max_request_json_strings"
+              + " of the server's listener.");
+    }
     if (answer.isTooLarge()) {
       return new ValueTooLargeException(
           "%s: %s refuses it because of its size (status %s)".formatted(failure(), server, status),
           "Store less data, or raise the limit: max_entry_size of the server's storage,"
-              + " max_request_size or max_json_* of its listener, or the size limit of a proxy"
+              + " max_request_size, max_json_* or max_request_json_memory of its listener, or the size limit of a proxy"
               + " in front of it.");
     }
     if (answer.says("no handler for route")) {

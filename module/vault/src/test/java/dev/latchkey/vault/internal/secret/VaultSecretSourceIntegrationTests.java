@@ -18,6 +18,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +98,24 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
             "sys/policies/acl/default")) {
       fails(() -> source.read(namespace + "/" + path, null), "it belongs to Vault at", "");
     }
+  }
+
+  @Test
+  @Tag("openbao")
+  void namesTheLimitOfFieldsInAPath() {
+    String mount = server.mountKv(2);
+
+    source.write(mount + "/most", fields(498), 0);
+
+    holds(source.read(mount + "/most", null), fields(498), 1);
+    fails(
+        () -> source.write(mount + "/more", fields(499), 0),
+        "more names and values than",
+        "max_request_json_strings");
+  }
+
+  private static Map<String, Object> fields(int count) {
+    return IntStream.range(0, count).boxed().collect(Collectors.toMap(i -> "f" + i, i -> "v"));
   }
 
   @Test
