@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
+import dev.latchkey.actuate.internal.text.EndpointAddress;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.key.KeysetId;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +38,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -50,6 +54,32 @@ import org.springframework.web.bind.annotation.RestController;
 class WebStackTests {
 
   private final HttpClient http = HttpClient.newHttpClient();
+
+  @ParameterizedTest
+  @CsvSource({"SERVLET, 0", "SERVLET, ''", "REACTIVE, 0", "REACTIVE, ''"})
+  @ExtendWith(OutputCaptureExtension.class)
+  void printsOnlyAddressesAtWhichTheEndpointAnswers(
+      WebApplicationType type, String managementPort, CapturedOutput output) throws Exception {
+    try (ConfigurableApplicationContext context =
+        run(
+            type,
+            "--management.server.port=" + managementPort,
+            "--management.server.base-path=/manage",
+            "--management.endpoints.web.base-path=/ops",
+            "--management.endpoints.web.path-mapping.rotation=keys",
+            "--server.servlet.context-path=/shop",
+            "--spring.mvc.servlet.path=/api",
+            "--spring.webflux.base-path=/flux")) {
+      String port = context.getEnvironment().getRequiredProperty("local.server.port");
+      String shown = output.getAll().replaceFirst("(?s).*  endpoint +(\\S+) \\(.*", "$1");
+      URI address = URI.create("http://localhost:" + port).resolve(shown);
+
+      assertThat(http.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString()).body())
+          .as("the answer of %s", address)
+          .contains("AES256_GCM");
+      assertThat(EndpointAddress.of(context.getEnvironment())).isEqualTo(address.toString());
+    }
+  }
 
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
