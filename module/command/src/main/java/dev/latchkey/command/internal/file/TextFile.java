@@ -23,8 +23,7 @@ import tools.jackson.core.JacksonException;
  * back as they were.
  *
  * @param name path below the project's directory, with slashes
- * @param isExact whether the text has every byte of the file. Otherwise, U+FFFD replaces
- *     some
+ * @param isExact whether the text has every byte of the file. Otherwise, U+FFFD replaces some
  */
 public record TextFile(
     Path path, String name, String text, Charset charset, FileKind kind, boolean isExact) {
