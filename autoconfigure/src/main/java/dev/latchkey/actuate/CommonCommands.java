@@ -125,6 +125,6 @@ record CommonCommands(
   }
 
   private static boolean isBeingDestroyed(RotationDescriptor.Key key) {
-    return key.destruction() != null && key.destruction().isOpen();
+    return key.destruction() != null && key.destruction().receipt() == null;
   }
 }

@@ -91,7 +91,7 @@ record KeyCounts(Keyset keyset, PageText text) {
         || key.state() == KeyState.DESTROYED) {
       return Markup.NONE;
     }
-    if (counted == null || Suggestion.isUncounted(key, keyset)) {
+    if (counted == null || isUncounted(key)) {
       return Markup.of("<div class=\"soft\">Rows not counted on this instance</div>");
     }
     if (isOutdated(key)) {
@@ -116,6 +116,15 @@ record KeyCounts(Keyset keyset, PageText text) {
             : Markup.join(columns),
         text.time(counted.countedAt()),
         counted.complete() ? "" : ", not in all columns");
+  }
+
+  /** Returns whether the number of a key's rows is unknown on this instance. */
+  boolean isUncounted(RotationDescriptor.Key key) {
+    References counted = key.references();
+    return !keyset.data().isEmpty()
+        && key.state() != KeyState.PENDING
+        && key.state() != KeyState.DESTROYED
+        && (counted == null || (!counted.complete() && counted.count() == 0));
   }
 
   boolean isOutdated(RotationDescriptor.Key key) {

@@ -6,6 +6,7 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.RunText;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -57,7 +58,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   /** Returns whether a key is destroyed, and no step of its destruction is left. */
   private static boolean isGone(RotationDescriptor.Key key) {
     return key.state() == KeyState.DESTROYED
-        && (key.destruction() == null || !key.destruction().isOpen());
+        && (key.destruction() == null || key.destruction().receipt() != null);
   }
 
   private Markup destroyed(List<RotationDescriptor.Key> keys) {
@@ -80,8 +81,12 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   private Markup offerToCount() {
     boolean lacksCount =
         keyset.keys().stream()
-            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || counts().isOutdated(key));
-    return keyset.policy() != null && lacksCount ? Suggestion.COUNT.offer(name, text) : Markup.NONE;
+            .anyMatch(key -> counts().isUncounted(key) || counts().isOutdated(key));
+    return keyset.policy() != null && lacksCount
+        ? Markup.of(
+            "<li class=\"action soft\"><details><summary>To count the rows of each key</summary>This reads the tables, and changes nothing.<br>%s</details></li>\n",
+            text.request(name, Request.count()))
+        : Markup.NONE;
   }
 
   private Markup destroyable(RotationDescriptor.Key key) {

@@ -17,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /** A keyset on the page: its active key, its rotation, its stored data and its state. */
 record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
@@ -49,24 +47,6 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return active(keyset).map(key -> key.times().get("active")).orElse(null);
   }
 
-  /**
-   * Returns when the active key is replaced, or null if that is not planned. The next step has that
-   * time, unless the step of another key precedes the rotation.
-   */
-  static @Nullable Instant rotatesAt(Keyset keyset) {
-    Policy policy = keyset.policy();
-    Instant since = activeSince(keyset);
-    if (policy == null || since == null) {
-      return null;
-    }
-    if (keyset.next().action().equals("promote")) {
-      return keyset.next().at();
-    }
-    return policy.period().equals("never") || isActiveCompromised(keyset)
-        ? null
-        : since.plus(DurationFormatterUtils.parse(policy.period(), DurationFormat.Style.COMPOSITE));
-  }
-
   static boolean isActiveCompromised(Keyset keyset) {
     return active(keyset).filter(RotationDescriptor.Key::compromised).isPresent();
   }
@@ -83,7 +63,7 @@ record KeysetRow(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     if (policy == null) {
       return PageRow.cell("Rotated by " + keyset.owner());
     }
-    Instant at = rotatesAt(keyset);
+    Instant at = keyset.nextRotation();
     Instant since = activeSince(keyset);
     if (at == null || since == null) {
       return PageRow.cell(

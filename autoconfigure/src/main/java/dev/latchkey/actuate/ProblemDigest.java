@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @see CommonCommands
  * @see OperatorBlock
  */
-record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
+public record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
 
   /** Kinds with several causes, which one command resolves together. */
   private static final Set<String> OF_ENDING_KEYS =
@@ -42,18 +42,8 @@ record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
   private static final Set<String> OF_BACKUPS =
       Set.of(ProblemKind.NOT_BACKED_UP.name(), ProblemKind.BACKUP_OUTDATED.name());
 
-  /** Returns the entries of the problems, and then those of the suggestions for all keysets. */
-  static List<DigestEntry> of(
-      RotationDescriptor status,
-      List<Problem> problems,
-      Function<String, KeysetNotes> notes,
-      PageText text) {
-    return new ProblemDigest(status.keysets(), text)
-        .entries(problems, status.keysets().keySet(), notes);
-  }
-
   /** Returns the entries of the problems, and then those of the suggestions for some keysets. */
-  List<DigestEntry> entries(
+  public List<DigestEntry> entries(
       List<Problem> problems, Set<String> advised, Function<String, KeysetNotes> notes) {
     Stream<DigestEntry> suggestions =
         keysets.entrySet().stream()

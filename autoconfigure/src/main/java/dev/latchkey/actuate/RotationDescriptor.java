@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -74,10 +75,6 @@ public record RotationDescriptor(
     @Nullable Instant lastBackup,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HiddenReference> hiddenReferences) {
 
-  public RotationDescriptor {
-    hiddenReferences = hiddenReferences == null ? List.of() : List.copyOf(hiddenReferences);
-  }
-
   /** Describes what is in memory, without a request to the store. */
   public static RotationDescriptor describing(
       RotationStatus status,
@@ -86,7 +83,8 @@ public record RotationDescriptor(
       Map<String, CertificateDescriptor> certificates,
       List<Problem> problems,
       @Nullable String application,
-      @Nullable String instance) {
+      @Nullable String instance,
+      List<HiddenReference> hidden) {
     Map<String, SecretDescriptor> secrets = new LinkedHashMap<>();
     secretStatus.forEach((name, each) -> secrets.put(name, SecretDescriptor.of(each)));
     Map<String, Keyset> keysets = new LinkedHashMap<>();
@@ -103,22 +101,6 @@ public record RotationDescriptor(
         application,
         instance,
         status instanceof RotationService service ? service.lastBackup().orElse(null) : null,
-        List.of());
-  }
-
-  RotationDescriptor with(List<HiddenReference> hidden) {
-    return new RotationDescriptor(
-        status,
-        attention,
-        store,
-        freshness,
-        keysets,
-        secrets,
-        lookups,
-        certificates,
-        application,
-        instance,
-        lastBackup,
         hidden);
   }
 
@@ -197,6 +179,7 @@ public record RotationDescriptor(
    * @param reencryption the last re-encryption of stored data that was requested, or null
    * @param data the stored data of this instance that is encrypted with the keyset
    * @param signing where each private key is; null if the keyset has only local keys
+   * @param nextRotation when the active key is replaced, or null if that is not planned
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonAdapter(GsonForm.class)
@@ -216,11 +199,8 @@ public record RotationDescriptor(
       KeysetStatus.@Nullable Reencryption reencryption,
       @Nullable String problem,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeysetStatus.Data> data,
-      KeysetStatus.@Nullable Signing signing) {
-
-    public Keyset {
-      data = data == null ? List.of() : List.copyOf(data);
-    }
+      KeysetStatus.@Nullable Signing signing,
+      @JsonIgnore @Nullable Instant nextRotation) {
 
     static Keyset of(KeysetStatus status) {
       return new Keyset(
@@ -241,7 +221,19 @@ public record RotationDescriptor(
           status.reencryption(),
           status.problem(),
           status.data(),
-          status.signing());
+          status.signing(),
+          status.access().owns() ? nextRotation(status) : null);
+    }
+
+    /** The next step has that time, unless the step of another key precedes the rotation. */
+    private static @Nullable Instant nextRotation(KeysetStatus status) {
+      if (status.next().action() == NextStep.Action.PROMOTE) {
+        return status.next().at();
+      }
+      KeyMetadata active = status.metadata().active();
+      Duration period = status.policy().period();
+      Instant since = active.since();
+      return period == null || since == null || active.compromised() ? null : since.plus(period);
     }
   }
 
@@ -408,10 +400,6 @@ public record RotationDescriptor(
           ? null
           : new Destruction(destruction.by(), open, destruction.receipt());
     }
-
-    boolean isOpen() {
-      return receipt == null;
-    }
   }
 
   /**
@@ -441,11 +429,11 @@ public record RotationDescriptor(
       String action, Keyset keyset, @Nullable String risk, @Nullable String message) {
 
     /** Returns whether the destruction of the given key is incomplete. */
-    boolean isOpen(@Nullable String key) {
+    public boolean isOpen(@Nullable String key) {
       return action.equals(KeyAction.DESTROY.text())
           && keyset.keys().stream()
               .filter(each -> each.id().equals(key))
-              .anyMatch(each -> each.destruction() != null && each.destruction().isOpen());
+              .anyMatch(each -> each.destruction() != null && each.destruction().receipt() == null);
     }
   }
 
@@ -453,7 +441,8 @@ public record RotationDescriptor(
     return duration == null ? null : DurationText.of(duration);
   }
 
-  static String kebab(Enum<?> value) {
+  /** Returns the name of a constant in a response, such as {@code destroy-scheduled}. */
+  public static String kebab(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -9,15 +9,11 @@ import dev.latchkey.actuate.internal.text.EndpointAddress;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.PageText;
-import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
-import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -26,10 +22,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.StandardEnvironment;
 
 /**
  * Actuator endpoint {@code rotation} that shows keysets, secrets and certificates, and performs
@@ -39,47 +32,34 @@ import org.springframework.core.env.StandardEnvironment;
  * @since 0.1
  */
 @Endpoint(id = "rotation", defaultAccess = Access.READ_ONLY)
-public class RotationEndpoint implements EnvironmentAware {
+public final class RotationEndpoint {
 
   static final String OVER_JMX = "an operator over JMX";
 
   private final RotationOperations operations;
-
-  private volatile Supplier<List<HiddenReference>> hidden = List::of;
-
-  private volatile Environment environment = new StandardEnvironment();
+  private final Environment environment;
+  private final Supplier<List<HiddenReference>> hidden;
+  private final BiFunction<RotationDescriptor, PageText, String> page;
 
   /**
-   * @param problems the problems of all modules
-   * @param lookups what properties looked up at startup
-   * @param events receives who requested which action, for the audit trail
+   * @param hidden finds the references that other values hide
+   * @param page draws the status as HTML
    */
   public RotationEndpoint(
-      ProblemList problems,
-      ColumnStatusSource columns,
-      RotationService rotation,
-      RotatingSecrets secrets,
-      RotatingCertificates certificates,
-      Supplier<List<LookupStatus>> lookups,
-      ApplicationEventPublisher events) {
-    this.operations =
-        new RotationOperations(problems, columns, rotation, secrets, certificates, lookups, events);
-  }
-
-  @Override
-  public void setEnvironment(Environment environment) {
+      RotationOperations operations,
+      Environment environment,
+      Supplier<List<HiddenReference>> hidden,
+      BiFunction<RotationDescriptor, PageText, String> page) {
+    this.operations = operations;
     this.environment = environment;
+    this.hidden = hidden;
+    this.page = page;
   }
 
   /** Returns the state of everything that rotates and of lookups, and what requires attention. */
   @ReadOperation(producesFrom = RotationFormat.class)
   public RotationDescriptor rotation() {
-    return operations.status(application()).with(hidden.get());
-  }
-
-  /** Sets where the endpoint finds the references that other values hide. */
-  public void setHiddenReferences(Supplier<List<HiddenReference>> hidden) {
-    this.hidden = hidden;
+    return operations.status(hidden.get());
   }
 
   /**
@@ -93,7 +73,7 @@ public class RotationEndpoint implements EnvironmentAware {
 
   /** The state of everything, as a page for people. */
   String page(Instant now) {
-    return operations.page(application(), hidden.get(), new PageText(now, commands()));
+    return page.apply(rotation(), new PageText(now, commands()));
   }
 
   /** The steps that destroy a key, or empty if the application does not own such a keyset. */
@@ -105,10 +85,6 @@ public class RotationEndpoint implements EnvironmentAware {
     return CurlCommands.areAllowedIn(environment)
         ? new CurlCommands(EndpointAddress.of(environment).replaceFirst("/destruction/[^/]+$", ""))
         : JarCommands.in(environment);
-  }
-
-  private @Nullable String application() {
-    return environment.getProperty("spring.application.name");
   }
 
   /** Why there is no state for a name. */

@@ -12,7 +12,7 @@ import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExten
  * @since 0.1
  */
 @EndpointJmxExtension(endpoint = RotationEndpoint.class)
-public class RotationEndpointJmxExtension {
+public final class RotationEndpointJmxExtension {
 
   private final RotationEndpoint endpoint;
 

@@ -30,7 +30,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * @since 0.1
  */
 @EndpointWebExtension(endpoint = RotationEndpoint.class)
-public class RotationEndpointWebExtension {
+public final class RotationEndpointWebExtension {
 
   private static final String POLICIES = "policies";
 
@@ -138,7 +138,7 @@ public class RotationEndpointWebExtension {
       if (performed == null) {
         return unknown(name);
       }
-      boolean open = RotationOperations.isOpen(performed, key);
+      boolean open = performed instanceof RotationDescriptor.Performed it && it.isOpen(key);
       return new WebEndpointResponse<>(performed, open ? 202 : 200);
     } catch (InvalidEndpointRequestException ex) {
       return refusal(400, ex.getReason(), null, null);

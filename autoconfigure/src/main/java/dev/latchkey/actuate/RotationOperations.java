@@ -7,15 +7,12 @@ import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.DestructionProcedure;
-import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
-import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.internal.NearestName;
-import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
@@ -33,7 +30,6 @@ import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,8 +38,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 
 /**
  * Shows the status and performs actions, for the {@code rotation} endpoint and for the
@@ -61,7 +57,8 @@ public final class RotationOperations {
   private final RotatingCertificates certificates;
   private final Supplier<List<LookupStatus>> lookups;
   private final ActionAudit audit;
-  private final @Nullable UncountedData uncounted;
+  private final UncountedData uncounted;
+  private final Environment environment;
 
   public RotationOperations(
       ProblemList problems,
@@ -70,42 +67,33 @@ public final class RotationOperations {
       RotatingSecrets secrets,
       RotatingCertificates certificates,
       Supplier<List<LookupStatus>> lookups,
-      ApplicationEventPublisher events) {
+      ConfigurableApplicationContext context) {
     this.problems = problems;
     this.columns = columns;
     this.rotation = rotation;
     this.secrets = secrets;
     this.certificates = certificates;
     this.lookups = lookups;
-    this.audit = new ActionAudit(events);
-    this.uncounted =
-        events instanceof ConfigurableApplicationContext context
-            ? new UncountedData(context.getBeanFactory())
-            : null;
-  }
-
-  /** Returns the status of all keysets, secrets and certificates. */
-  public RotationDescriptor status(@Nullable String application) {
-    return describe(problems.current(), application);
+    this.audit = new ActionAudit(context);
+    this.uncounted = new UncountedData(context.getBeanFactory());
+    this.environment = context.getEnvironment();
   }
 
   /**
-   * Returns the status, and includes the references to secrets that have no effect because another
-   * value, such as an environment variable, overrides them.
+   * Returns the status of all keysets, secrets and certificates.
+   *
+   * @param hidden the references to secrets that another value, such as a variable, overrides
    */
-  public RotationDescriptor status(@Nullable String application, List<HiddenReference> hidden) {
-    return status(application).with(hidden);
-  }
-
-  private RotationDescriptor describe(List<Problem> current, @Nullable String application) {
+  public RotationDescriptor status(List<HiddenReference> hidden) {
     return RotationDescriptor.describing(
         rotation,
         secrets.status(),
         lookups.get(),
         certificates.status(),
-        current,
-        application,
-        InstanceName.get());
+        problems.current(),
+        environment.getProperty("spring.application.name"),
+        InstanceName.get(),
+        hidden);
   }
 
   /** Returns the descriptor of a keyset, secret or certificate, or null if the name is unknown. */
@@ -117,28 +105,12 @@ public final class RotationOperations {
         .orElseGet(() -> certificates.status().get(name));
   }
 
-  /** Returns the status as an HTML page, with the references that another value overrides. */
-  public String page(@Nullable String application, List<HiddenReference> hidden, PageText text) {
-    List<Problem> current = problems.current();
-    return RotationPage.of(describe(current, application).with(hidden), current, this::notes, text);
-  }
-
   /** Returns the details that the page shows for a keyset in addition to its status. */
   public KeysetNotes notes(String keyset) {
     return rotation
         .find(keyset)
         .map(it -> KeysetNotes.of(it, columns, uncounted))
         .orElse(KeysetNotes.NONE);
-  }
-
-  /**
-   * Returns the entries for problems, and then those for the suggestions of some keysets.
-   *
-   * @param advised the names of the keysets whose suggestions to add
-   */
-  public List<DigestEntry> digest(List<Problem> shown, Set<String> advised, PageText text) {
-    return new ProblemDigest(describe(shown, null).keysets(), text)
-        .entries(shown, advised, this::notes);
   }
 
   /**
@@ -152,11 +124,6 @@ public final class RotationOperations {
             owner ->
                 DestructionProcedure.of(
                     owner.status(), owner.erasureSteps(), body -> commands.request(name, body)));
-  }
-
-  /** Returns when the active key is replaced, as the page shows it, or null if not planned. */
-  public static @Nullable Instant rotatesAt(RotationDescriptor.Keyset keyset) {
-    return KeysetRow.rotatesAt(keyset);
   }
 
   /** Returns the exception that explains why a name has no status. */
@@ -179,14 +146,6 @@ public final class RotationOperations {
                 names.isEmpty()
                     ? "The application has no keysets and no rotating secrets. Lookups in properties have no actions."
                     : "Use one of these names: %s.".formatted(String.join(", ", names))));
-  }
-
-  /**
-   * Returns whether a result of {@link #perform} describes the destruction of a key that an
-   * operator still has to complete.
-   */
-  public static boolean isOpen(Object performed, @Nullable String key) {
-    return performed instanceof RotationDescriptor.Performed onKeyset && onKeyset.isOpen(key);
   }
 
   /**

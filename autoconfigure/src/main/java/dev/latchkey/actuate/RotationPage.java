@@ -29,7 +29,7 @@ import java.util.function.Function;
  * certificates and lookups. It has no script, loads nothing, and cannot act: it shows the commands
  * that do.
  */
-final class RotationPage {
+public final class RotationPage {
 
   /** With more keysets than these, all rows are closed, and no line names them all. */
   private static final int FEW = 3;
@@ -61,7 +61,8 @@ final class RotationPage {
     }
   }
 
-  static String of(
+  /** Draws the status with its problems, and the notes on each keyset. */
+  public static String of(
       RotationDescriptor status,
       List<Problem> problems,
       Function<String, KeysetNotes> notes,
@@ -74,9 +75,10 @@ final class RotationPage {
         status.application() == null ? "Latchkey" : "Latchkey in " + status.application();
     SecretRows rows = new SecretRows(text);
     List<DigestEntry> due =
-        ProblemDigest.of(status, problems, notes, text).stream()
-            .filter(it -> it.level() != Level.OPTIONAL)
-            .toList();
+        new ProblemDigest(status.keysets(), text)
+            .entries(problems, status.keysets().keySet(), notes).stream()
+                .filter(it -> it.level() != Level.OPTIONAL)
+                .toList();
     String summary = problems.isEmpty() ? "OK" : EntryCards.summary(due);
     return Markup.of(
         """
@@ -174,9 +176,7 @@ final class RotationPage {
   /** Names the keyset that rotates first, and those whose rotation reads the same. */
   private Optional<Markup> nextRotation() {
     Map<String, Instant> planned = new TreeMap<>();
-    status
-        .keysets()
-        .forEach((name, it) -> planned.compute(name, (key, none) -> KeysetRow.rotatesAt(it)));
+    status.keysets().forEach((name, it) -> planned.compute(name, (key, none) -> it.nextRotation()));
     if (planned.isEmpty()) {
       return Optional.empty();
     }

@@ -6,6 +6,7 @@ import dev.latchkey.actuate.SecretDescriptor.Lease;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Request;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ record SecretRows(PageText text) {
             "%s%s%s",
             times("This version", secret.times()),
             lease == null ? Markup.NONE : times("Its lease", lease.times()),
-            command(name, worst, Suggestion.READ_SECRET)),
+            command(name, worst, "Read it now", "A leased secret gets a new lease.")),
         /* isOpen= */ false);
   }
 
@@ -109,13 +110,15 @@ record SecretRows(PageText text) {
                 ? ""
                 : Markup.of("<p>Signed by %s</p>", certificate.issuer()),
             trusts,
-            command(name, worst, Suggestion.RENEW_CERTIFICATE)),
+            command(name, worst, "Renew it now", "Only this instance gets a new certificate.")),
         /* isOpen= */ false);
   }
 
-  private Markup command(String name, Optional<Problem> worst, Suggestion onInstance) {
+  private Markup command(String name, Optional<Problem> worst, String title, String effect) {
     return worst.isPresent() && text.commands().reachInstance()
-        ? Markup.of("<ul>%s</ul>", onInstance.draw(name, text))
+        ? Markup.of(
+            "<ul><li class=\"action\"><b>%s.</b> %s<br>%s</li>\n</ul>",
+            title, effect, text.request(name, Request.rotate()))
         : Markup.NONE;
   }
 

@@ -4,8 +4,6 @@ import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.DigestEntry.Level;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
-import dev.latchkey.actuate.internal.text.Markup;
-import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
@@ -31,19 +29,6 @@ import java.util.stream.Stream;
  * @param level whether it is optional, or the next step after a compromise
  */
 record Suggestion(Request request, Text title, String effect, Level level) {
-
-  static final Suggestion READ_SECRET =
-      new Suggestion(Request.rotate(), "Read it now", "A leased secret gets a new lease.");
-
-  static final Suggestion RENEW_CERTIFICATE =
-      new Suggestion(
-          Request.rotate(), "Renew it now", "Only this instance gets a new certificate.");
-
-  static final Suggestion COUNT =
-      new Suggestion(
-          Request.count(),
-          "To count the rows of each key",
-          "This reads the tables, and changes nothing.");
 
   static final Suggestion ENCRYPT_ROWS =
       new Suggestion(
@@ -81,19 +66,6 @@ record Suggestion(Request request, Text title, String effect, Level level) {
         : problem.severity() != Severity.INFO;
   }
 
-  Markup draw(String name, PageText text) {
-    return Markup.of(
-        "<li class=\"action\"><b>%s.</b> %s<br>%s</li>\n",
-        title, effect, text.request(name, request));
-  }
-
-  /** Draws an action that is possible, but not necessary. Its command shows on request. */
-  Markup offer(String name, PageText text) {
-    return Markup.of(
-        "<li class=\"action soft\"><details><summary>%s</summary>%s<br>%s</details></li>\n",
-        title, effect, text.request(name, request));
-  }
-
   /** Returns the open tasks of a keyset that neither a run nor the step of a column covers. */
   static Stream<Suggestion> open(Keyset keyset, KeysetNotes notes, Instant now) {
     boolean columnsAdvise =
@@ -123,15 +95,6 @@ record Suggestion(Request request, Text title, String effect, Level level) {
         Stream.of(erasures(keyset, now, false).findFirst(), reencryption(keyset))
             .flatMap(Optional::stream);
     return Stream.concat(erasures(keyset, now, true), optional).toList();
-  }
-
-  /** Whether the number of a key's rows is unknown on this instance. */
-  static boolean isUncounted(RotationDescriptor.Key key, Keyset keyset) {
-    References counted = key.references();
-    return !keyset.data().isEmpty()
-        && key.state() != KeyState.PENDING
-        && key.state() != KeyState.DESTROYED
-        && (counted == null || (!counted.complete() && counted.count() == 0));
   }
 
   private static Optional<Suggestion> reencryption(Keyset keyset) {

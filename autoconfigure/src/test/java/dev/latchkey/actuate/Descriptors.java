@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Destruction;
 import dev.latchkey.actuate.RotationDescriptor.Freshness;
+import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Kms;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
@@ -17,13 +18,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /** Creates status records from the components that the tests of the page vary. */
-final class Descriptors {
+public final class Descriptors {
 
   private Descriptors() {}
 
-  static RotationDescriptor application(
+  public static RotationDescriptor application(
       String status,
       List<String> attention,
       @Nullable Store store,
@@ -47,7 +49,7 @@ final class Descriptors {
         List.of());
   }
 
-  static Keyset keyset(
+  public static Keyset keyset(
       String owner,
       String access,
       String template,
@@ -79,10 +81,41 @@ final class Descriptors {
         run,
         problem,
         data,
-        null);
+        null,
+        policy == null ? null : nextRotation(policy, next, keys));
   }
 
-  static RotationDescriptor.Key key(
+  private static @Nullable Instant nextRotation(
+      Policy policy, Next next, List<RotationDescriptor.Key> keys) {
+    if (next.action().equals("promote")) {
+      return next.at();
+    }
+    return keys.stream()
+        .filter(key -> key.state() == KeyState.ACTIVE && !key.compromised())
+        .filter(key -> !policy.period().equals("never"))
+        .findFirst()
+        .map(key -> key.times().get("active"))
+        .map(since -> since.plus(DurationFormatterUtils.detectAndParse(policy.period())))
+        .orElse(null);
+  }
+
+  public static RotationDescriptor hiding(RotationDescriptor status, HiddenReference hidden) {
+    return new RotationDescriptor(
+        status.status(),
+        status.attention(),
+        status.store(),
+        status.freshness(),
+        status.keysets(),
+        status.secrets(),
+        status.lookups(),
+        status.certificates(),
+        null,
+        null,
+        null,
+        List.of(hidden));
+  }
+
+  public static RotationDescriptor.Key key(
       String id,
       @Nullable String kid,
       KeyState state,
@@ -108,7 +141,7 @@ final class Descriptors {
         null);
   }
 
-  static Reencryption run(
+  public static Reencryption run(
       String by,
       Instant startedAt,
       @Nullable String instance,

@@ -27,6 +27,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.support.StaticApplicationContext;
 
 /** Tests for {@link RotationEndpoint} in an application that shares another one's keysets. */
 class ForeignKeysetEndpointTests {
@@ -95,14 +96,19 @@ class ForeignKeysetEndpointTests {
             event -> {});
     RotationService service = new RotationService(registry, List.of(reader), () -> null);
     service.open(Runnable::run);
+    StaticApplicationContext context = new StaticApplicationContext();
+    context.refresh();
+    RotationOperations operations =
+        new RotationOperations(
+            new ProblemList(List.of(service)),
+            keyset -> List.of(),
+            service,
+            mock(RotatingSecrets.class),
+            RotatingCertificates.NONE,
+            List::of,
+            context);
     return new RotationEndpoint(
-        new ProblemList(List.of(service)),
-        keyset -> List.of(),
-        service,
-        mock(RotatingSecrets.class),
-        RotatingCertificates.NONE,
-        List::of,
-        event -> {});
+        operations, context.getEnvironment(), List::of, (status, text) -> "");
   }
 
   private static KeysetRegistry registry(KeysetAccess access) {

@@ -116,13 +116,11 @@ class KeysInKmsTests {
                       .asString())
               .isEqualTo(active.reference());
           assertThat(
-                  new KeysetBox(
-                          "tokens",
-                          shown,
-                          KeysetNotes.NONE,
-                          new PageText(Instant.now(), new CurlCommands("https://shop.example")))
-                      .draw()
-                      .text())
+                  RotationPage.of(
+                      describe(rotation),
+                      List.of(),
+                      name -> KeysetNotes.NONE,
+                      new PageText(Instant.now(), new CurlCommands("https://shop.example"))))
               .contains("Private key: " + active, "Unused keys in the KMS: " + unused);
           assertThat(meters.get("latchkey.signing.unused").gauge().value()).isOne();
 
@@ -155,7 +153,8 @@ class KeysInKmsTests {
         Map.of(),
         new ProblemList(List.of(rotation)).current(),
         null,
-        null);
+        null,
+        List.of());
   }
 
   private static String health(RotationService rotation) {

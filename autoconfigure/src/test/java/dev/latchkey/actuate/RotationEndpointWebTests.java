@@ -47,9 +47,6 @@ import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.AuditEventRepository;
 import org.springframework.boot.actuate.audit.InMemoryAuditEventRepository;
 import org.springframework.boot.actuate.audit.listener.AuditListener;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.annotation.Selector;
-import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -623,33 +620,6 @@ class RotationEndpointWebTests {
 
     assertThat(response.getStatus()).isEqualTo(409);
     assertThat(response.getBody()).startsWith("The policies cannot be determined: ");
-  }
-
-  @Test
-  void passesActionsToASubclassThatOverridesTheVariantWithARate() throws Exception {
-    start(UNRESTRICTED, "spring.main.sources=" + Forbidding.class.getName());
-
-    post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 403);
-  }
-
-  static class Forbidding extends RotationEndpointWebExtension {
-
-    Forbidding(RotationEndpoint endpoint) {
-      super(endpoint, Map::of, Clock.systemUTC());
-    }
-
-    @Override
-    @WriteOperation
-    public WebEndpointResponse<?> perform(
-        @Selector String name,
-        @Nullable String action,
-        @Nullable String key,
-        @Nullable String data,
-        @Nullable Boolean force,
-        @Nullable String rate,
-        SecurityContext security) {
-      return new WebEndpointResponse<>(403);
-    }
   }
 
   private void start(String... properties) {

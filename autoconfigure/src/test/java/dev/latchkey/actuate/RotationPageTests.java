@@ -300,7 +300,7 @@ class RotationPageTests {
   void showsAHiddenReferenceAsText() {
     HiddenReference hidden = new HiddenReference("KEY", "dir@a#b", "<img>", "differs", "Ask");
 
-    assertThat(page(example().with(List.of(hidden))))
+    assertThat(page(Descriptors.hiding(example(), hidden)))
         .contains(
             "Hidden references (1)", "<h3>KEY</h3>", "differs", "&lt;img&gt; hides dir@a#b", "Ask");
   }

@@ -6,6 +6,7 @@ import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.RotationPage;
 import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
@@ -213,9 +214,8 @@ final class Action {
     if (arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
       gaps.lines().forEach(each -> logger.warn("The policy of this login lacks: {}", each));
     }
-    String application = context.getEnvironment().getProperty("spring.application.name");
-    HiddenSecrets hidden = HiddenSecrets.in(context.getEnvironment());
-    RotationDescriptor status = operations.status(application, hidden.references());
+    RotationDescriptor status =
+        operations.status(HiddenSecrets.in(context.getEnvironment()).references());
     List<Problem> open = openProblems();
     if (name != null && arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
       new ProblemLog(logger).update(open);
@@ -254,7 +254,7 @@ final class Action {
     try {
       Files.writeString(
           Path.of(file),
-          operations.page(status.application(), status.hiddenReferences(), pageText()));
+          RotationPage.of(status, problems.current(), operations::notes, pageText()));
       return "\nThe page is saved as %s.".formatted(file);
     } catch (IOException | InvalidPathException ex) {
       throw new LatchkeyException(
@@ -383,7 +383,7 @@ final class Action {
                         it.definition().reencryptsAfterRotation()
                             && !it.data().runs().state().isPaused());
     boolean isOpen =
-        RotationOperations.isOpen(performed, request.key())
+        performed.isOpen(request.key())
             || (action == KeyAction.COUNT && isPartlyCounted(performed.keyset()))
             || (action == KeyAction.COMPROMISE && owners().anyMatch(Action::keepsCompromisedKey));
     return report(

@@ -3,7 +3,6 @@ package dev.latchkey.action.internal;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
-import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.Groups;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.TimeText;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,18 +74,14 @@ record KeyTable(Instant now) {
   }
 
   private static String state(RotationDescriptor.Key key) {
-    return PageText.word(nameOfState(key))
+    return PageText.word(RotationDescriptor.kebab(key.state()))
         + (key.compromised() && key.state() != KeyState.COMPROMISED ? ", compromised" : "");
   }
 
   /** When the key entered its state. For the active key, that is the last rotation. */
   private static String since(RotationDescriptor.Key key) {
-    Instant since = key.times().get(nameOfState(key));
+    Instant since = key.times().get(RotationDescriptor.kebab(key.state()));
     return since == null ? "-" : TimeText.of(since);
-  }
-
-  private static String nameOfState(RotationDescriptor.Key key) {
-    return key.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static String rows(List<RotationDescriptor.Key> keys) {
@@ -121,7 +115,7 @@ record KeyTable(Instant now) {
           next.blockedBy() == null ? byInstance(key, keyset) : "once its step is allowed";
       return step(next.action()) + " " + when(next.at(), overdue);
     }
-    Instant rotation = isActive ? RotationOperations.rotatesAt(keyset) : null;
+    Instant rotation = isActive ? keyset.nextRotation() : null;
     if (rotation != null) {
       return step("promote") + " " + when(rotation, byInstance(key, keyset));
     }

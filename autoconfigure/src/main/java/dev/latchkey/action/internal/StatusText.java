@@ -1,5 +1,6 @@
 package dev.latchkey.action.internal;
 
+import dev.latchkey.actuate.ProblemDigest;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
@@ -266,7 +267,7 @@ final class StatusText {
           }
         });
     Map<Boolean, List<DigestEntry>> entries =
-        operations.digest(own, keysets.keySet(), page).stream()
+        digest(own, keysets.keySet()).stream()
             .collect(Collectors.partitioningBy(DigestEntry::isSuggestion));
     paragraph();
     ProblemText.lines(entries.getOrDefault(false, List.of()), vault, page.now())
@@ -277,7 +278,12 @@ final class StatusText {
 
   /** Returns the lines of problems, without suggestions. */
   List<String> lines(List<Problem> problems) {
-    return ProblemText.lines(operations.digest(problems, Set.of(), page), vault, page.now());
+    return ProblemText.lines(digest(problems, Set.of()), vault, page.now());
+  }
+
+  private List<DigestEntry> digest(List<Problem> problems, Set<String> advised) {
+    return new ProblemDigest(operations.status(List.of()).keysets(), page)
+        .entries(problems, advised, operations::notes);
   }
 
   /** The next step that some columns share. */

@@ -22,7 +22,7 @@ import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -68,7 +68,7 @@ final class ProblemsConfiguration {
         });
   }
 
-  /** Creates the operations lazily. Only an action from the command line needs this bean. */
+  /** Creates the operations lazily. Only the endpoint and the actions of the jar need them. */
   @Bean
   @Lazy
   RotationOperations latchkeyRotationOperations(
@@ -78,7 +78,7 @@ final class ProblemsConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<RotatingCertificates> certificates,
       ObjectProvider<PropertyLookups> lookups,
-      ApplicationEventPublisher events) {
+      ConfigurableApplicationContext context) {
     return new RotationOperations(
         latchkeyProblems,
         ApplicationStatus.columns(columns),
@@ -86,7 +86,7 @@ final class ProblemsConfiguration {
         secrets,
         ApplicationStatus.certificates(certificates),
         ApplicationStatus.lookups(lookups),
-        events);
+        context);
   }
 
   /** Finds the sources once, so that a scrape creates no bean, and a source may use any bean. */

@@ -1,10 +1,11 @@
 package dev.latchkey.autoconfigure.status;
 
-import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.RotationPage;
 import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.actuate.internal.text.CurlCommands;
@@ -15,9 +16,6 @@ import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
 import java.util.List;
@@ -52,28 +50,23 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @Import(ProblemsConfiguration.class)
 public final class RotationEndpointAutoConfiguration {
 
+  /** A child context keeps the endpoint of its parent, which has all sources of problems. */
   @Bean
   @ConditionalOnAvailableEndpoint
   @ConditionalOnMissingBean
   RotationEndpoint latchkeyRotationEndpoint(
-      RotationService rotation,
-      RotatingSecrets secrets,
-      ObjectProvider<RotatingCertificates> bundles,
+      RotationOperations latchkeyRotationOperations,
+      ProblemList latchkeyProblems,
       ObjectProvider<PropertyLookups> lookups,
-      ProblemList problems,
-      ObjectProvider<ColumnStatusSource> columns,
-      ApplicationEventPublisher events) {
-    RotationEndpoint endpoint =
-        new RotationEndpoint(
-            problems,
-            ApplicationStatus.columns(columns),
-            rotation,
-            secrets,
-            ApplicationStatus.certificates(bundles),
-            ApplicationStatus.lookups(lookups),
-            events);
-    lookups.ifAvailable(it -> endpoint.setHiddenReferences(() -> hiddenIn(it)));
-    return endpoint;
+      ConfigurableEnvironment environment) {
+    Optional<PropertyLookups> answering = Optional.ofNullable(lookups.getIfAvailable());
+    return new RotationEndpoint(
+        latchkeyRotationOperations,
+        environment,
+        () -> answering.map(RotationEndpointAutoConfiguration::hiddenIn).orElse(List.of()),
+        (status, text) ->
+            RotationPage.of(
+                status, latchkeyProblems.current(), latchkeyRotationOperations::notes, text));
   }
 
   private static List<HiddenReference> hiddenIn(PropertyLookups lookups) {
@@ -135,7 +128,6 @@ public final class RotationEndpointAutoConfiguration {
   @ConditionalOnAvailableEndpoint(
       endpoint = RotationEndpoint.class,
       exposure = EndpointExposure.JMX)
-  @ConditionalOnMissingBean
   RotationEndpointJmxExtension latchkeyRotationEndpointJmxExtension(RotationEndpoint endpoint) {
     return new RotationEndpointJmxExtension(endpoint);
   }

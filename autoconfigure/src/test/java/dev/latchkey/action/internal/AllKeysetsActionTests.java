@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.actuate.ProblemDigest;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.JarCommands;
@@ -474,9 +475,11 @@ class AllKeysetsActionTests {
   }
 
   private static List<DigestEntry> digest(BeanFactory instance, List<Problem> problems) {
-    return instance
-        .getBean(RotationOperations.class)
-        .digest(problems, Set.of(), new PageText(Instant.EPOCH, new JarCommands("java")));
+    RotationOperations operations = instance.getBean(RotationOperations.class);
+    return new ProblemDigest(
+            operations.status(List.of()).keysets(),
+            new PageText(Instant.EPOCH, new JarCommands("java")))
+        .entries(problems, Set.of(), operations::notes);
   }
 
   private Result act(int code, String... options) {

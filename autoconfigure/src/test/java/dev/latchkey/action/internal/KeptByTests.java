@@ -14,6 +14,7 @@ import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,7 +61,7 @@ final class KeptByTests {
               String id = Long.toString(orders.data().metadata().active().id());
               Supplier<RotationDescriptor.Key> old =
                   () ->
-                      operations.status(null).keysets().get("orders").keys().stream()
+                      operations.status(List.of()).keysets().get("orders").keys().stream()
                           .filter(it -> it.id().equals(id))
                           .findFirst()
                           .orElseThrow();
@@ -78,10 +79,10 @@ final class KeptByTests {
               String keptBy =
                   "cards keep it past decrypt-for. To move them, run the action \"reencrypt\"";
               assertThat(old.get().keptBy()).isEqualTo(keptBy);
-              assertThat(operations.status(null).keysets().get("orders").keys())
+              assertThat(operations.status(List.of()).keysets().get("orders").keys())
                   .filteredOn(it -> it.keptBy() != null)
                   .hasSize(1);
-              assertThat(operations.status(null).status()).isEqualTo("ok");
+              assertThat(operations.status(List.of()).status()).isEqualTo("ok");
               assertThat(log)
                   .containsOnlyOnce("key %s still decrypts, because %s".formatted(id, keptBy));
               assertThat(cards.queries - before).as("one for each check").isEqualTo(2);

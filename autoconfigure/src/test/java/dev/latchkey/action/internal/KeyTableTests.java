@@ -2,6 +2,7 @@ package dev.latchkey.action.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.TimeText;
@@ -34,11 +35,40 @@ final class KeyTableTests {
 
               assertThat(
                       new KeyTable(context.getBean(ApplicationTime.class).clock().instant())
-                          .lines(context.getBean(RotationOperations.class).status(null).keysets()))
+                          .lines(
+                              context
+                                  .getBean(RotationOperations.class)
+                                  .status(List.of())
+                                  .keysets()))
                   .anyMatch(it -> it.matches(".* active .* replaced in 90 days"))
                   .anyMatch(it -> it.matches(".* retired .* disabled in 30 days"))
                   .filteredOn(it -> it.contains("replaced"))
                   .hasSize(1);
+            });
+  }
+
+  @Test
+  void plansNoRotationWithoutAPeriod() {
+    new ApplicationContextRunner()
+        .withUserConfiguration(Shop.Latchkey.class)
+        .withPropertyValues(
+            "latchkey.store.type=memory", "latchkey.keysets.orders.template=AES256_SIV")
+        .run(
+            context -> {
+              context
+                  .getBean(RotationService.class)
+                  .find("orders")
+                  .orElseThrow()
+                  .perform(KeyAction.ROTATE, null, true, "test");
+
+              assertThat(
+                      context
+                          .getBean(RotationOperations.class)
+                          .status(List.of())
+                          .keysets()
+                          .values())
+                  .singleElement()
+                  .returns(null, RotationDescriptor.Keyset::nextRotation);
             });
   }
 
@@ -63,7 +93,7 @@ final class KeyTableTests {
 
               List<String> lines =
                   new KeyTable(time.clock().instant())
-                      .lines(context.getBean(RotationOperations.class).status(null).keysets());
+                      .lines(context.getBean(RotationOperations.class).status(List.of()).keysets());
 
               assertThat(rotations).doesNotHaveDuplicates();
               assertThat(lines)

@@ -93,7 +93,14 @@ final class Issuer {
       return new ShownProblems(
               () ->
                   RotationDescriptor.describing(
-                          status, Map.of(), List.of(), Map.of(), problems.current(), null, null)
+                          status,
+                          Map.of(),
+                          List.of(),
+                          Map.of(),
+                          problems.current(),
+                          null,
+                          null,
+                          List.of())
                       .attention(),
               new RotationHealthIndicator(
                   status, none, RotatingCertificates.NONE, Optional::empty, problems),

@@ -38,8 +38,7 @@ public record KeysetNotes(
         columns, /* obstacle= */ null, /* steps= */ null, Set.of(), RunState.NONE, () -> true);
   }
 
-  public static KeysetNotes of(
-      Rotator keyset, ColumnStatusSource source, @Nullable UncountedData uncounted) {
+  public static KeysetNotes of(Rotator keyset, ColumnStatusSource source, UncountedData uncounted) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
       return ofColumns(columns);
@@ -52,7 +51,7 @@ public record KeysetNotes(
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
         owner.data().runs().state(),
-        () -> uncounted == null || uncounted.of(owner).isPresent());
+        () -> uncounted.of(owner).isPresent());
   }
 
   private static String steps(KeysetData data) {
