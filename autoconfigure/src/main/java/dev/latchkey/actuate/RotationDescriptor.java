@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.google.gson.annotations.JsonAdapter;
-import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeyDestruction;

@@ -7,7 +7,6 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.actuate.internal.text.ActionRequest;
-import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.security.Principal;
 import java.time.Clock;

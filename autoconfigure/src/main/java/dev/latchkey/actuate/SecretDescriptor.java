@@ -3,7 +3,6 @@ package dev.latchkey.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.google.gson.annotations.JsonAdapter;
-import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.SecretStatus;
 import java.time.Instant;

@@ -8,6 +8,7 @@ import com.google.crypto.tink.PublicKeySign;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.actuate.internal.RotationMetrics;
+import dev.latchkey.actuate.internal.page.RotationPage;
 import dev.latchkey.actuate.internal.text.CurlCommands;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;

@@ -1,11 +1,11 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.actuate.ProblemDigest;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.StartupSummary;
+import dev.latchkey.actuate.internal.digest.ProblemDigest;
 import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.KeysetNotes;

@@ -1,5 +1,6 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.digest;
 
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.JarCommands;

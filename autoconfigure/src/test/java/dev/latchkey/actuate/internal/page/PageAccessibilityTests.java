@@ -1,8 +1,7 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.actuate.internal.text.PageStyle;
 import java.awt.Color;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,13 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.internal.digest.ProblemDigest;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.DigestEntry.Level;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
-import dev.latchkey.actuate.internal.text.PageStyle;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;

@@ -1,4 +1,4 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.internal.problem.Problem;

@@ -1,4 +1,4 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,9 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.Descriptors;
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Destruction;
 import dev.latchkey.actuate.RotationDescriptor.Freshness;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;

@@ -1,5 +1,6 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
+import dev.latchkey.actuate.internal.digest.ProblemDigest;
 import dev.latchkey.actuate.internal.text.DigestEntry;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;

@@ -1,8 +1,10 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
-import static dev.latchkey.actuate.RotationPageTests.NOW;
+import static dev.latchkey.actuate.internal.page.RotationPageTests.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.Descriptors;
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.key.KeyState;

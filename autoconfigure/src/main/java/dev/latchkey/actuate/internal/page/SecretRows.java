@@ -1,7 +1,9 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
+import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
+import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.actuate.SecretDescriptor.Lease;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;

@@ -1,4 +1,4 @@
-package dev.latchkey.actuate.internal.text;
+package dev.latchkey.actuate.internal.page;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -6,9 +6,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /** Style of the page, and the policy that allows this style and nothing else. */
-public final class PageStyle {
+final class PageStyle {
 
-  public static final String CSS =
+  static final String CSS =
       """
       :root { color-scheme: light dark; --text: #1b1f24; --soft: #57606a; --page: #fff; --box: #f6f8fa;
         --line: #d0d7de; --good: #1a7f37; --bad: #b3261e; --wait: #0b62c4; --old: #8c959f; --warn: #8f5f00; }
@@ -82,7 +82,7 @@ public final class PageStyle {
         .name { order: -2; } .row > summary > :last-child { order: -1; } small svg + time { display: none; } }
       """;
 
-  public static final String POLICY =
+  static final String POLICY =
       "default-src 'none'; style-src 'sha256-%s'; base-uri 'none'; form-action 'none'"
           .formatted(hash());
 

@@ -1,7 +1,9 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.Descriptors;
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Freshness;
 import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.RotationDescriptor.Key;
@@ -10,6 +12,7 @@ import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.RotationDescriptor.Operations;
 import dev.latchkey.actuate.RotationDescriptor.Store;
+import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.actuate.internal.text.CurlCommands;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;

@@ -1,4 +1,4 @@
-package dev.latchkey.actuate.internal.text;
+package dev.latchkey.actuate;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code Instant} and ignores Jackson's annotations. Each type that is the root of a response, or a
  * detail of health, names this class, so the application's own {@code Gson} stays as it is.
  */
-public final class GsonForm implements JsonSerializer<Object> {
+final class GsonForm implements JsonSerializer<Object> {
 
   @Override
   public JsonElement serialize(Object response, Type type, JsonSerializationContext context) {

@@ -1,14 +1,18 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.page;
 
-import static dev.latchkey.actuate.RotationPageTests.NOW;
-import static dev.latchkey.actuate.RotationPageTests.TEXT;
+import static dev.latchkey.actuate.internal.page.RotationPageTests.NOW;
+import static dev.latchkey.actuate.internal.page.RotationPageTests.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.CertificateDescriptor;
+import dev.latchkey.actuate.Descriptors;
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Freshness;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.RotationDescriptor.Operations;
 import dev.latchkey.actuate.RotationDescriptor.Policy;
+import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
