@@ -96,7 +96,7 @@ public final class RotationEndpoint {
    * Performs an action on a keyset. The action {@code rotate} on a secret reads it again, and
    * requests a new lease if it is leased. On a certificate, it renews it now.
    *
-   * @param action the name of a {@link KeyAction}, or {@code pause}
+   * @param action the name of a {@link KeyAction}
    * @param key the id of a key, for actions that require one
    * @param force whether to perform an action that is not allowed yet, unless data could be lost
    * @return a {@link RotationDescriptor.Performed}, a {@link SecretDescriptor.Performed} or a

@@ -1,5 +1,7 @@
 package dev.latchkey.actuate;
 
+import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.internal.text.ActionAudit;
@@ -10,7 +12,6 @@ import dev.latchkey.actuate.internal.text.DestructionProcedure;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
-import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.actuate.internal.text.UncountedData;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.problem.ProblemList;
@@ -20,14 +21,11 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.RotationRefusedException;
-import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
-import dev.latchkey.key.rotation.internal.data.RunPause;
-import dev.latchkey.key.rotation.internal.data.RunState;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.List;
@@ -35,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -157,14 +154,22 @@ public final class RotationOperations {
    * @throws LatchkeyException if the action is refused, or fails
    */
   public @Nullable Object perform(ActionRequest request) {
-    return perform(request, risks -> {});
+    return audited(request, () -> performByName(request));
   }
 
-  /** Performs an action, and passes on the risks for a keyset one by one, with their details. */
-  public @Nullable Object perform(ActionRequest request, Consumer<List<Text>> onRisks) {
+  /** Performs an action that is already parsed, and records it in the audit trail. */
+  public Done perform(Rotator keyset, RequestedAction request) {
+    return Objects.requireNonNull(
+        audited(ActionRequest.of(keyset.name(), request), () -> performOnKeyset(keyset, request)));
+  }
+
+  /** The response to an action on a keyset, and its risks one by one, with their details. */
+  public record Done(RotationDescriptor.Performed response, List<Text> risks) {}
+
+  private <T> @Nullable T audited(ActionRequest request, Supplier<@Nullable T> action) {
     String outcome = "refused";
     try {
-      Object performed = performUnrecorded(request, onRisks);
+      T performed = action.get();
       outcome = performed == null ? "unknown name" : "performed";
       return performed;
     } finally {
@@ -172,88 +177,38 @@ public final class RotationOperations {
     }
   }
 
-  private @Nullable Object performUnrecorded(ActionRequest request, Consumer<List<Text>> onRisks) {
+  private @Nullable Object performByName(ActionRequest request) {
     String name = request.name();
-    String action = request.action();
-    String data = request.data();
-    if (data != null && !action.equals(KeyAction.FORGET.text())) {
-      throw new InvalidRequestException("Only \"forget\" accepts \"data\".");
-    }
-    Long rate = request.rowsPerSecond();
     if (certificates.status().containsKey(name)) {
-      return performOnCertificate(name, action, request.key());
+      return performOnCertificate(name, requireRotate("certificate", request));
     }
-    Rotator rotator = rotation.find(name).orElse(null);
-    if (rotator == null) {
-      return secrets.names().contains(name) ? performOnSecret(name, action, request.key()) : null;
+    Rotator keyset = rotation.find(name).orElse(null);
+    if (keyset != null) {
+      return performOnKeyset(keyset, request.parse()).response();
     }
-    if (request.isPause()) {
-      return pause(rotator, request);
-    }
-    KeyAction known = request.keyAction();
-    Long keyId = request.keyId();
-    KeysetMetadata before = rotator.status().metadata();
-    List<Text> risks;
-    String limit = "";
-    if (rotator instanceof KeysetOwner owner) {
-      risks =
-          data != null
-              ? forget(owner, data, request.by())
-              : owner.request(known, keyId, request.force(), request.by(), rate);
-      limit = request.startsRun() ? RunText.rate(owner.data().runs().state()) : "";
-    } else {
-      risks =
-          rotator.perform(known, keyId, request.force(), request.by()).stream()
-              .map(Text::valueOf)
-              .toList();
-    }
-    KeysetStatus status = rotator.status();
-    RunState run =
-        rotator instanceof KeysetOwner owner ? owner.data().runs().state() : RunState.NONE;
-    if (known == KeyAction.COMPROMISE) {
-      risks = CompromiseRisks.of(status, risks);
-    }
-    onRisks.accept(risks);
-    return new RotationDescriptor.Performed(
-        known.text(),
-        RotationDescriptor.Keyset.of(status),
-        Text.join(". ", risks).orElse(null),
-        known == KeyAction.DECRYPT && rotator instanceof KeysetOwner owner
-            ? Outcome.decrypting(name, owner.data().plainForm())
-            : Outcome.of(known, keyId != null ? keyId.toString() : data, before, status, run)
-                + limit);
+    return secrets.names().contains(name)
+        ? performOnSecret(name, requireRotate("secret", request))
+        : null;
   }
 
-  private static RotationDescriptor.Performed pause(Rotator keyset, ActionRequest request) {
-    if (request.key() != null) {
-      throw new InvalidRequestException("\"pause\" does not accept \"key\".");
-    }
-    if (!(keyset instanceof KeysetOwner owner)) {
-      throw new RotationRefusedException(
-          "Keyset %s: this application does not own it".formatted(keyset.name()),
-          "Pause its run in %s, its owner.".formatted(keyset.status().id().owner()),
-          null);
-    }
-    RunPause pause = owner.data().runs().pause(request.by());
-    KeysetStatus status = owner.status();
-    return new RotationDescriptor.Performed(
-        request.action(),
-        RotationDescriptor.Keyset.of(status),
-        pause.risk(),
-        RunText.paused(pause, status, owner.data().runs().state()));
+  private static Done performOnKeyset(Rotator keyset, RequestedAction request) {
+    KeysetMetadata before = keyset.status().metadata();
+    Rotator.Result result = keyset.perform(request);
+    KeysetStatus after = keyset.status();
+    List<Text> risks =
+        request.action() == KeyAction.COMPROMISE
+            ? CompromiseRisks.of(after, result.risks())
+            : result.risks();
+    return new Done(
+        new RotationDescriptor.Performed(
+            request.action().text(),
+            RotationDescriptor.Keyset.of(after),
+            Text.join(". ", risks).orElse(null),
+            Outcome.of(request, result, before, after)),
+        risks);
   }
 
-  private static List<Text> forget(KeysetOwner rotator, String data, String by) {
-    rotator.forget(data, by);
-    return List.of(
-        Text.of(
-            "Keyset %s: keys can now be destroyed without a count of %s. If that data is still encrypted with a key, it is lost when the key is destroyed",
-            rotator.name(), data));
-  }
-
-  private SecretDescriptor.@Nullable Performed performOnSecret(
-      String name, String action, @Nullable String key) {
-    requireRotate("secret", name, action, key);
+  private SecretDescriptor.@Nullable Performed performOnSecret(String name, String action) {
     secrets.rotate(name);
     return secrets
         .status(name)
@@ -267,9 +222,7 @@ public final class RotationOperations {
         .orElse(null);
   }
 
-  private CertificateDescriptor.Performed performOnCertificate(
-      String name, String action, @Nullable String key) {
-    requireRotate("certificate", name, action, key);
+  private CertificateDescriptor.Performed performOnCertificate(String name, String action) {
     certificates.rotate(name);
     return new CertificateDescriptor.Performed(
         action,
@@ -277,14 +230,12 @@ public final class RotationOperations {
         "Certificate %s is up to date on this instance.".formatted(name));
   }
 
-  private static void requireRotate(String kind, String name, String action, @Nullable String key) {
-    if (!action.equals(KeyAction.ROTATE.text())) {
-      throw new InvalidRequestException(
-          "'%s' is a %s: the only supported action is \"rotate\".".formatted(name, kind));
-    }
-    if (key != null) {
-      throw new InvalidRequestException(
-          "\"rotate\" of a %s does not accept \"key\".".formatted(kind));
-    }
+  /** Returns the name of the only action for a secret or certificate. */
+  private static String requireRotate(String kind, ActionRequest request) {
+    require(
+        request.action().equals(KeyAction.ROTATE.text()),
+        "'%s' is a %s: the only supported action is \"rotate\".".formatted(request.name(), kind));
+    require(request.key() == null, "\"rotate\" of a %s does not accept \"key\".".formatted(kind));
+    return request.parse().action().text(); // refuses data and a rate
   }
 }

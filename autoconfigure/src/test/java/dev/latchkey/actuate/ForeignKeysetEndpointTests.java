@@ -22,6 +22,7 @@ import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class ForeignKeysetEndpointTests {
     RotationEndpoint endpoint = endpoint(KeysetAccess.READ);
     RotationEndpointWebExtension web =
         new RotationEndpointWebExtension(endpoint, Map::of, Clock.systemUTC());
-    for (KeyAction action : KeyAction.values()) {
+    for (KeyAction action : EnumSet.complementOf(EnumSet.of(KeyAction.PAUSE))) {
       String key = action.needsKey() ? "1" : null;
       WebEndpointResponse<?> response =
           web.perform(
@@ -59,6 +60,14 @@ class ForeignKeysetEndpointTests {
                   "Request '%s' at the rotation endpoint of billing.".formatted(action.text()),
                   null));
     }
+    assertThat(
+            web.perform("invoices", "pause", null, null, null, null, SecurityContext.NONE)
+                .getBody())
+        .isEqualTo(
+            new RotationEndpointWebExtension.Refusal(
+                "Keyset invoices: this application does not own it",
+                "Pause its run in billing, its owner.",
+                null));
   }
 
   @Test

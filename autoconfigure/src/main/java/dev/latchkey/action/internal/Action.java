@@ -1,5 +1,7 @@
 package dev.latchkey.action.internal;
 
+import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotationDescriptor;
@@ -36,7 +38,9 @@ import dev.latchkey.key.internal.SignatureKeys;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.property.internal.ActionLifecycle;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -57,6 +61,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
@@ -90,41 +95,41 @@ final class Action {
 
   Report perform() {
     try {
-      if (arguments.isBackup()) {
+      if (arguments.is(JarAction.BACKUP)) {
         return backUp(arguments.request());
       }
-      if (arguments.action().equals(Option.PUBLIC_KEYS)) {
+      if (arguments.is(JarAction.PUBLIC_KEYS)) {
         return publicKeys(arguments.name().orElseThrow());
       }
       start();
-      if (arguments.isDrill()) {
+      if (arguments.is(JarAction.DRILL)) {
         inspect();
         return DrillLaunch.report(
             Drill.in(context)
                 .orElseThrow()
                 .judge(context, new UncountedData(context.getBeanFactory())::of));
       }
-      if (arguments.isStatus()) {
+      if (arguments.is(JarAction.STATUS)) {
         return status();
       }
-      if (arguments.rewrapsAll()) {
-        return new RewrapAll(rotation, operations, context).perform(arguments.request());
+      if (arguments.is(JarAction.DESTRUCTION_STEPS)) {
+        return destructionSteps(arguments.name().orElseThrow());
       }
-      if (arguments.isPause() && arguments.name().isEmpty()) {
+      RequestedAction request = arguments.requested();
+      String name = arguments.name().orElse("");
+      if (name.isEmpty() && arguments.is(KeyAction.REWRAP)) {
+        return new RewrapAll(rotation, operations, context).perform(request);
+      }
+      if (name.isEmpty() && arguments.is(KeyAction.PAUSE)) {
         return new PauseAll(rotation.owners(), operations, commands, OtherKeysets.in(context))
-            .perform(arguments.request());
+            .perform(request);
       }
-      if (arguments.isBatch()) {
-        return actOnEach(arguments.request());
-      }
-      return arguments.action().equals(Option.DESTRUCTION_STEPS)
-          ? destructionSteps(arguments.name().orElseThrow())
-          : act(arguments.request());
+      return arguments.isBatch() ? actOnEach(name, request) : act(name, request);
     } catch (InvalidRequestException ex) {
       return Report.invalid(ex);
     } catch (LatchkeyException ex) {
       Report failure = Report.of(ex, this::advice);
-      return arguments.isDrill() ? DrillLaunch.withoutAdvice(failure) : failure;
+      return arguments.is(JarAction.DRILL) ? DrillLaunch.withoutAdvice(failure) : failure;
     } catch (InterruptedException ex) {
       return Report.interrupted(arguments);
     }
@@ -293,64 +298,46 @@ final class Action {
     return new Report(ExitCode.DONE, steps, Map.of("steps", steps));
   }
 
-  private Report actOnEach(ActionRequest request) throws InterruptedException {
-    Batch batch = new Batch(request, context);
+  private Report actOnEach(String name, RequestedAction request) throws InterruptedException {
+    Batch batch = new Batch(name, request, context);
     if (batch.isForAllKeysets()) {
       batch.noteOtherKeysets();
-    } else if (operations.named(request.name()) == null) {
-      return unknown(request.name());
+    } else if (operations.named(name) == null) {
+      return unknown(name);
     } else if (batch.keysets().isEmpty()) {
       throw new InvalidRequestException("The application does not own a keyset with this name.");
     }
     UncountedData uncounted = new UncountedData(context.getBeanFactory());
     EndCompromisedKeys end = new EndCompromisedKeys(batch, uncounted, clock());
-    switch (request.keyAction()) {
+    switch (request.action()) {
       case COMPROMISE -> new CompromiseAll(batch, context, clock()).perform();
       case REENCRYPT -> new ReencryptAll(batch, uncounted, process).perform();
       case SCHEDULE_DESTROY -> end.schedule();
       case CANCEL_DESTROY -> end.cancel();
       case DESTROY -> end.destroy();
-      default -> throw new IllegalArgumentException(request.action());
+      default -> throw new IllegalArgumentException(request.action().text());
     }
     return batch.report(openProblems(), statusText()::lines);
   }
 
-  private Report act(ActionRequest request) throws InterruptedException {
-    String name = request.name();
-    if (arguments.get(Option.KEYSET).isEmpty() && rotation.find(name).isPresent()) {
-      throw new InvalidRequestException(
-          "'%s' is a keyset. To act on it, use --latchkey.keyset.".formatted(name));
-    }
+  private Report act(String name, RequestedAction request) throws InterruptedException {
+    KeyAction action = request.action();
+    Rotator keyset = rotation.find(name).orElse(null);
+    require(
+        keyset == null || arguments.get(Option.KEYSET).isPresent(),
+        "'%s' is a keyset. To act on it, use --latchkey.keyset.".formatted(name));
     Optional<AttendedRun> run = rotation.owned(name).flatMap(it -> it.data().attendedRun());
     run.ifPresent(it -> process.beforeExit(it::leave));
     logger.info(
         "Performing the action {} on {} (requested by {})",
-        request.action(),
+        action.text(),
         Printable.name(name),
         request.by());
-    Object result = operations.perform(request);
-    if (result instanceof SecretDescriptor.Performed secret) {
-      String message = secret.message() + ONLY_HERE;
-      return new Report(
-          ExitCode.DONE,
-          message,
-          new SecretDescriptor.Performed(secret.action(), secret.secret(), message));
+    if (keyset == null) {
+      return reportOnThisProcess(name, operations.perform(arguments.request()));
     }
-    if (result instanceof CertificateDescriptor.Performed bundle) {
-      String message = bundle.message() + ONLY_HERE;
-      return new Report(
-          ExitCode.DONE,
-          message,
-          new CertificateDescriptor.Performed(bundle.action(), bundle.certificate(), message));
-    }
-    if (!(result instanceof Performed performed)) {
-      return unknown(name);
-    }
-    if (request.isPause()) {
-      return report(name, performed, ExitCode.DONE, String.valueOf(performed.message()));
-    }
-    KeyAction action = request.keyAction();
-    if (action == KeyAction.REENCRYPT || action == KeyAction.DECRYPT) {
+    Performed performed = operations.perform(keyset, request).response();
+    if (action.startsRun()) {
       RunWatch.End end =
           new RunWatch(rotation.owned(name).orElseThrow(), run.orElseThrow()).await();
       if (end.code() != ExitCode.FAILED) {
@@ -369,7 +356,7 @@ final class Action {
           name,
           performed,
           now.metadata().active().compromised() ? ExitCode.ATTENTION : ExitCode.DONE,
-          Outcome.of(action, request.key(), now.metadata(), now, operations.notes(name).run()));
+          Outcome.compromised(request.key(), now, operations.notes(name).run()));
     }
     if (action.needsKey()
         && performed.keyset().keys().stream().anyMatch(it -> it.state() == KeyState.COMPROMISED)) {
@@ -383,7 +370,7 @@ final class Action {
                         it.definition().reencryptsAfterRotation()
                             && !it.data().runs().state().isPaused());
     boolean isOpen =
-        performed.isOpen(request.key())
+        performed.isOpen(Objects.toString(request.key(), null))
             || (action == KeyAction.COUNT && isPartlyCounted(performed.keyset()))
             || (action == KeyAction.COMPROMISE && owners().anyMatch(Action::keepsCompromisedKey));
     return report(
@@ -391,6 +378,25 @@ final class Action {
         performed,
         isOpen ? ExitCode.ATTENTION : ExitCode.DONE,
         performed.message() + (runFollows ? " A running instance re-encrypts its data." : ""));
+  }
+
+  /** Reports the result for a secret or certificate, which is null if the name is unknown. */
+  private Report reportOnThisProcess(String name, @Nullable Object result) {
+    if (result instanceof SecretDescriptor.Performed secret) {
+      String message = secret.message() + ONLY_HERE;
+      return new Report(
+          ExitCode.DONE,
+          message,
+          new SecretDescriptor.Performed(secret.action(), secret.secret(), message));
+    }
+    if (result instanceof CertificateDescriptor.Performed bundle) {
+      String message = bundle.message() + ONLY_HERE;
+      return new Report(
+          ExitCode.DONE,
+          message,
+          new CertificateDescriptor.Performed(bundle.action(), bundle.certificate(), message));
+    }
+    return unknown(name);
   }
 
   /** Whether the compromised key stays active until an operator replaces it. */
@@ -412,13 +418,12 @@ final class Action {
     Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
     StatusText layout = statusText();
     List<Problem> open = openProblems();
-    Long destroyed =
-        performed.action().equals(KeyAction.DESTROY.text()) ? arguments.request().keyId() : null;
+    Long destroyed = arguments.is(KeyAction.DESTROY) ? arguments.requested().key() : null;
     Report report =
         new Report(code, layout.of(name, now, destroyed, open), now)
             .listingNotes(layout.notes())
             .listingProblems(open);
-    return performed.action().equals(KeyAction.COMPROMISE.text())
+    return arguments.is(KeyAction.COMPROMISE)
         ? MasterKeyChange.beforeCompromise(owners().toList(), context.getEnvironment())
             .map(report::withNote)
             .orElse(report)

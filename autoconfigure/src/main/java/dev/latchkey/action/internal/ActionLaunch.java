@@ -76,7 +76,7 @@ final class ActionLaunch {
               "The main method does not pass its arguments to Spring Boot, so some options would be ignored",
               "Call SpringApplication.run(Application.class, args). Until then, pass only the options of the action, and set properties with environment variables."));
     }
-    if (arguments.action().equals(KeyAction.RESTORE.text())) {
+    if (arguments.is(KeyAction.RESTORE)) {
       throw process.exit(
           Report.error(
               ExitCode.REFUSED,
@@ -94,7 +94,7 @@ final class ActionLaunch {
     ProcessPurpose.set(arguments.purpose(), environment);
     arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));
     application.setBannerMode(Banner.Mode.OFF);
-    if (arguments.isDrill()) {
+    if (arguments.is(JarAction.DRILL)) {
       drill = DrillLaunch.begin(arguments, process, bootstrap, environment);
     }
     String name = CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME;

@@ -69,7 +69,7 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
   private static void refuseConfiguredAction(ConfigurableEnvironment environment) {
     String name = Option.ACTION.property();
     EffectiveProperty.find(ConfigurationPropertyName.of(name), environment)
-        .filter(found -> Option.actions().contains(found.getValue().toString()))
+        .filter(found -> Option.actions().containsKey(found.getValue().toString()))
         .ifPresent(
             found -> {
               LatchkeyException misplaced =

@@ -1,5 +1,7 @@
 package dev.latchkey.action.internal;
 
+import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
+
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.internal.NearestName;
@@ -7,6 +9,7 @@ import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.property.internal.ProcessPurpose.Trait;
 import java.io.File;
@@ -17,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The options of an action, as the command line has them. */
 final class Arguments {
@@ -28,22 +33,23 @@ final class Arguments {
   private static final List<Option> SUBJECTS =
       List.of(Option.KEYSET, Option.SECRET, Option.CERTIFICATE);
 
-  private static final List<String> FOR_WHOLE_KEYSETS =
-      List.of("compromise", "reencrypt", "rewrap", ActionRequest.PAUSE);
-
-  private static final List<String> FOR_COMPROMISED_KEYS =
-      List.of("schedule-destroy", "cancel-destroy", "destroy");
-
-  /** These actions write to the store, but leave each key as it is. */
-  private static final List<String> CHANGE_NO_KEY =
-      List.of("forget", "rewrap", ActionRequest.PAUSE);
+  private static final List<KeyAction> FOR_COMPROMISED_KEYS =
+      List.of(KeyAction.SCHEDULE_DESTROY, KeyAction.CANCEL_DESTROY, KeyAction.DESTROY);
 
   private static final List<Option> OF_DRILL = List.of(Option.BACKUP_FILE, Option.PRIVATE_KEY);
 
   private final Map<Option, String> options = new EnumMap<>(Option.class);
   private final List<String> others = new ArrayList<>();
+  private final Enum<?> action;
+  private final @Nullable RequestedAction requested;
 
-  private Arguments() {}
+  private Arguments(List<String> arguments) {
+    arguments.forEach(this::add);
+    action = parseAction();
+    checkSubject();
+    checkParameters();
+    requested = parseRequest();
+  }
 
   /** Whether an operator intends an action, so that the application must not start. */
   static boolean intendAction(List<String> arguments) {
@@ -71,11 +77,7 @@ final class Arguments {
    * @throws InvalidRequestException if the options do not describe exactly one action
    */
   static Arguments of(List<String> arguments) {
-    Arguments parsed = new Arguments();
-    arguments.forEach(parsed::add);
-    parsed.checkAction();
-    parsed.checkParameters();
-    return parsed;
+    return new Arguments(arguments);
   }
 
   private void add(String argument) {
@@ -97,45 +99,50 @@ final class Arguments {
     require(options.put(option, value) == null, name + " is given twice.");
   }
 
-  private void checkAction() {
+  private Enum<?> parseAction() {
     require(options.containsKey(Option.ACTION), Option.ACTION.flag() + " is missing.");
+    Map<String, Enum<?>> actions = Option.actions();
     require(
-        Option.actions().contains(action()),
+        actions.containsKey(actionName()),
         "There is no action '%s'.%s"
             .formatted(
-                action(),
-                NearestName.of(action(), Option.actions())
+                actionName(),
+                NearestName.of(actionName(), actions.keySet())
                     .map(" Did you mean '%s'?"::formatted)
                     .orElse("")));
+    return Objects.requireNonNull(actions.get(actionName()));
+  }
+
+  private void checkSubject() {
     requireOneOf(Option.ALL_KEYSETS, "true", "false");
     long subjects = SUBJECTS.stream().filter(options::containsKey).count();
     require(subjects < 2, "An action takes only one keyset, secret or certificate.");
     require(
         subjects == 1
             || isForAllKeysets()
-            || isStatus()
-            || isBackup()
-            || isDrill()
-            || rewrapsAll()
-            || isPause(),
-        "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
+            || is(
+                JarAction.STATUS,
+                JarAction.BACKUP,
+                JarAction.DRILL,
+                KeyAction.REWRAP,
+                KeyAction.PAUSE),
+        "\"%s\" requires %s.".formatted(actionName(), Option.KEYSET.example()));
   }
 
   private void checkParameters() {
     requireOneOf(Option.FORCE, "true", "false");
     requireOneOf(Option.ACCEPT_UNCHANGED, "true", "false");
-    if (!action().equals(KeyAction.REENCRYPT.text())) {
+    if (!is(KeyAction.REENCRYPT)) {
       refuse(Option.ACCEPT_UNCHANGED);
     }
     requireOneOf(Option.FORMAT, "text", "json");
-    if (!isStatus()) {
+    if (!is(JarAction.STATUS)) {
       refuse(Option.PAGE);
     }
     // before a count that may take long
     get(Option.PAGE).ifPresent(page -> requireWritable("page", page));
-    Long unused = request().rowsPerSecond();
     checkDrill();
-    if (isBackup()) {
+    if (is(JarAction.BACKUP)) {
       SUBJECTS.forEach(this::refuse);
       require(
           options.containsKey(Option.OUTPUT),
@@ -144,13 +151,21 @@ final class Arguments {
     } else {
       refuse(Option.OUTPUT);
     }
+  }
+
+  private @Nullable RequestedAction parseRequest() {
     if (isBatch()) {
       checkBatch();
-    } else if (KeyAction.find(action()).isPresent()) {
-      Long ignored = request().keyId(); // fails before the application loads
-    } else {
+      return request().parseWithoutKey();
+    }
+    if (action instanceof JarAction || is(KeyAction.PAUSE)) {
       List.of(Option.KEY, Option.DATA, Option.FORCE).forEach(this::refuse);
     }
+    if (action instanceof JarAction) {
+      refuse(Option.RATE);
+      return null;
+    }
+    return request().parse();
   }
 
   /** No option that is forgotten or left over may widen the action. */
@@ -165,17 +180,21 @@ final class Arguments {
         isForAllKeysets() ? name().isEmpty() : options.containsKey(Option.KEYSET),
         "Use either %s or %s, and no other name.".formatted(all, Option.KEYSET.example()));
     refuse(Option.DATA);
-    if (FOR_COMPROMISED_KEYS.contains(action())) {
+    if (action instanceof KeyAction known && FOR_COMPROMISED_KEYS.contains(known)) {
       require(
           isForCompromisedKeys(),
-          "With %s, \"%s\" requires %s.".formatted(all, action(), compromised));
+          "With %s, \"%s\" requires %s.".formatted(all, actionName(), compromised));
       return;
     }
     require(
         !isForCompromisedKeys(),
         "Only these actions accept %s: %s."
-            .formatted(compromised, String.join(", ", FOR_COMPROMISED_KEYS)));
-    if (!FOR_WHOLE_KEYSETS.contains(action())) {
+            .formatted(
+                compromised,
+                FOR_COMPROMISED_KEYS.stream()
+                    .map(KeyAction::text)
+                    .collect(Collectors.joining(", "))));
+    if (!is(KeyAction.COMPROMISE, KeyAction.REENCRYPT, KeyAction.REWRAP, KeyAction.PAUSE)) {
       refuse(Option.ALL_KEYSETS);
     }
     require(
@@ -184,7 +203,7 @@ final class Arguments {
   }
 
   private void checkDrill() {
-    if (!isDrill()) {
+    if (!is(JarAction.DRILL)) {
       OF_DRILL.forEach(this::refuse);
       return;
     }
@@ -230,25 +249,21 @@ final class Arguments {
   private void refuse(Option option) {
     require(
         !options.containsKey(option),
-        "\"%s\" does not accept %s.".formatted(action(), option.flag()));
+        "\"%s\" does not accept %s.".formatted(actionName(), option.flag()));
   }
 
-  private static void require(boolean condition, String otherwise) {
-    if (!condition) {
-      throw new InvalidRequestException(otherwise);
-    }
-  }
-
-  String action() {
+  private String actionName() {
     return Objects.requireNonNull(options.get(Option.ACTION));
   }
 
-  boolean isStatus() {
-    return action().equals(Option.STATUS);
+  /** Returns whether the action is one of these, each a {@link JarAction} or {@link KeyAction}. */
+  boolean is(Enum<?>... actions) {
+    return List.of(actions).contains(action);
   }
 
-  boolean rewrapsAll() {
-    return action().equals(KeyAction.REWRAP.text()) && name().isEmpty();
+  /** Returns the {@link KeyAction} with its parameters. That of a batch has no key. */
+  RequestedAction requested() {
+    return Objects.requireNonNull(requested);
   }
 
   /** Whether the options select several keysets or keys. */
@@ -262,18 +277,6 @@ final class Arguments {
 
   private boolean isForCompromisedKeys() {
     return Option.COMPROMISED.equals(options.get(Option.KEY));
-  }
-
-  boolean isPause() {
-    return action().equals(ActionRequest.PAUSE);
-  }
-
-  boolean isDrill() {
-    return action().equals(Option.DRILL);
-  }
-
-  boolean isBackup() {
-    return action().equals(Option.BACKUP);
   }
 
   Optional<String> get(Option option) {
@@ -291,35 +294,33 @@ final class Arguments {
   }
 
   Purpose purpose() {
-    return (isPause() || KeyAction.find(action()).filter(it -> it != KeyAction.COUNT).isPresent())
+    return action instanceof KeyAction && !is(KeyAction.COUNT)
         ? Purpose.ACTION
         : Purpose.INSPECTION;
   }
 
   /** Returns whether the action changes no key and no row, and so needs no migration. */
   boolean leavesSchemaAlone() {
-    return !isDrill()
+    return !is(JarAction.DRILL)
         && (purpose() == Purpose.INSPECTION
-            || CHANGE_NO_KEY.contains(action())
+            || is(KeyAction.FORGET, KeyAction.REWRAP, KeyAction.PAUSE)
             || options.containsKey(Option.SECRET)
             || options.containsKey(Option.CERTIFICATE));
   }
 
   /** Returns whether the result is a text for another program, to which no note may be added. */
   boolean printsDocument() {
-    return List.of(Option.PUBLIC_KEYS, Option.DESTRUCTION_STEPS).contains(action());
+    return is(JarAction.PUBLIC_KEYS, JarAction.DESTRUCTION_STEPS);
   }
 
   List<Trait> traits() {
-    if (isBackup() || action().equals(Option.PUBLIC_KEYS)) {
+    if (is(JarAction.BACKUP, JarAction.PUBLIC_KEYS)) {
       return List.of(Trait.IGNORES_TABLES);
     }
     if (Boolean.parseBoolean(options.get(Option.ACCEPT_UNCHANGED))) {
       return List.of(Trait.REWRITES_ROWS, Trait.ACCEPTS_UNCHANGED);
     }
-    return List.of(KeyAction.REENCRYPT.text(), KeyAction.DECRYPT.text()).contains(action())
-        ? List.of(Trait.REWRITES_ROWS)
-        : List.of();
+    return is(KeyAction.REENCRYPT, KeyAction.DECRYPT) ? List.of(Trait.REWRITES_ROWS) : List.of();
   }
 
   /** Nothing verifies the actor's name, so this also names the account and the host. */
@@ -333,7 +334,7 @@ final class Arguments {
   ActionRequest request() {
     return new ActionRequest(
         name().orElse(""),
-        action(),
+        actionName(),
         options.get(Option.KEY),
         options.get(Option.DATA),
         Boolean.parseBoolean(options.get(Option.FORCE)),

@@ -6,6 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.RotationOperations.Done;
 import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
@@ -17,6 +18,7 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +64,8 @@ final class Batch {
   private static final Set<KeyAction> NEED_EVERY_KEYSET =
       Set.of(KeyAction.COMPROMISE, KeyAction.DESTROY);
 
-  private final ActionRequest request;
+  private final String selected;
+  private final RequestedAction request;
   private final ConfigurableApplicationContext context;
   private final RotationOperations operations;
   private final JarCommands commands;
@@ -107,33 +110,34 @@ final class Batch {
   /** What completes an item after its request. */
   @FunctionalInterface
   interface Sequel {
-    void follow(Performed performed, List<Text> risks) throws InterruptedException;
+    void follow(Done done) throws InterruptedException;
   }
 
-  Batch(ActionRequest request, ConfigurableApplicationContext context) {
+  /** Creates the batch for the keyset with a name, or for all keysets if the name is empty. */
+  Batch(String name, RequestedAction request, ConfigurableApplicationContext context) {
+    this.selected = name;
     this.request = request;
     this.context = context;
     this.operations = context.getBean(RotationOperations.class);
     this.commands = JarCommands.in(context.getEnvironment());
   }
 
-  ActionRequest request() {
+  String selected() {
+    return selected;
+  }
+
+  RequestedAction request() {
     return request;
   }
 
-  private ActionRequest request(String keyset, @Nullable String key) {
-    return new ActionRequest(
-        keyset, request.action(), key, null, /* force= */ false, request.by(), request.rate());
-  }
-
   boolean isForAllKeysets() {
-    return request.name().isEmpty();
+    return selected.isEmpty();
   }
 
   /** The owned keysets that the command line selects, by name. */
   List<KeysetOwner> keysets() {
     return context.getBean(RotationService.class).owners().stream()
-        .filter(it -> isForAllKeysets() || it.name().equals(request.name()))
+        .filter(it -> isForAllKeysets() || it.name().equals(selected))
         .sorted(Comparator.comparing(KeysetOwner::name))
         .toList();
   }
@@ -144,11 +148,11 @@ final class Batch {
    */
   void noteOtherKeysets() {
     OtherKeysets others = OtherKeysets.in(context);
-    List<String> lines = new ArrayList<>(others.lines(request.action()));
-    if (!others.ids().isEmpty() && NEED_EVERY_KEYSET.contains(request.keyAction())) {
+    List<String> lines = new ArrayList<>(others.lines(request.action().text()));
+    if (!others.ids().isEmpty() && NEED_EVERY_KEYSET.contains(request.action())) {
       codes.add(ExitCode.ATTENTION);
     }
-    if (request.keyAction() == KeyAction.COMPROMISE) {
+    if (request.action() == KeyAction.COMPROMISE) {
       if (!others.ids().isEmpty()) {
         lines.add(
             "With another profile, name each keyset with %s.".formatted(Option.KEYSET.example()));
@@ -172,14 +176,12 @@ final class Batch {
   }
 
   /** Performs the action for one item. If that or its sequel fails, the item is left. */
-  void perform(String keyset, @Nullable String key, Sequel sequel) throws InterruptedException {
-    announce(keyset);
+  void perform(KeysetOwner keyset, @Nullable Long key, Sequel sequel) throws InterruptedException {
+    announce(keyset.name());
     try {
-      List<Text> risks = new ArrayList<>();
-      Object performed = operations.perform(request(keyset, key), risks::addAll);
-      sequel.follow((Performed) Objects.requireNonNull(performed), risks);
+      sequel.follow(operations.perform(keyset, key == null ? request : request.withKey(key)));
     } catch (RuntimeException ex) {
-      failed(keyset, key, ex);
+      failed(keyset.name(), Objects.toString(key, null), ex);
     }
   }
 
@@ -196,7 +198,7 @@ final class Batch {
       try {
         new ActionAudit(context)
             .add(
-                request(keyset.name(), key.toString()),
+                ActionRequest.of(keyset.name(), request.withKey(key)),
                 failures.containsKey(key) ? "refused" : "performed");
       } catch (RuntimeException ex) { // a listener of the application
         failures.putIfAbsent(key, ex);
@@ -210,7 +212,7 @@ final class Batch {
   private void announce(String keyset) {
     logger.info(
         "Performing the action {} on keyset {} (requested by {})",
-        request.action(),
+        request.action().text(),
         keyset,
         request.by());
   }
@@ -265,7 +267,7 @@ final class Batch {
     Remedy remedy = problem.remedy();
     unreplaced.add(name);
     boolean isLater =
-        request.keyAction() == KeyAction.COMPROMISE
+        request.action() == KeyAction.COMPROMISE
             && remedy.allRequests().stream().anyMatch(it -> it.fields().containsKey("force"));
     if (isLater) {
       later.add(name);
@@ -279,7 +281,7 @@ final class Batch {
                 remedy.text(),
                 String.join(" ", remedy.risks()))
             .strip(),
-        remedy.commands().stream().findFirst().orElse(command(Option.STATUS, name, null)));
+        remedy.commands().stream().findFirst().orElse(statusCommand(name)));
   }
 
   /** Returns the left keysets whose keys the guide replaces only just before the re-encryption. */
@@ -311,14 +313,19 @@ final class Batch {
   }
 
   /** The command for one keyset, or for all keysets if the name is empty. */
-  String command(String action, String keyset, @Nullable String key) {
-    boolean hasRate = request.rate() != null && action.equals(request.action());
+  String command(KeyAction action, String keyset, @Nullable String key) {
+    boolean hasRate = request.rate() != null && action == request.action();
     return command(commands, action, keyset, key)
         + (hasRate ? " %s=%s".formatted(Option.RATE.flag(), request.rate()) : "");
   }
 
-  static String command(JarCommands commands, String action, String keyset, @Nullable String key) {
-    return commands.command(action, keyset)
+  String statusCommand(String keyset) {
+    return commands.command("status", keyset);
+  }
+
+  static String command(
+      JarCommands commands, KeyAction action, String keyset, @Nullable String key) {
+    return commands.command(action.text(), keyset)
         + (key == null ? "" : " %s=%s".formatted(Option.KEY.flag(), key));
   }
 
@@ -330,7 +337,7 @@ final class Batch {
             keysets.put(
                 name,
                 new Performed(
-                    request.action(),
+                    request.action().text(),
                     (Keyset) Objects.requireNonNull(operations.named(name)),
                     Text.join(". ", own.stream().flatMap(it -> it.risks().stream()).toList())
                         .orElse(null),
@@ -344,9 +351,9 @@ final class Batch {
     paragraphs.add(
         BatchText.left(
             left,
-            request.keyAction() == KeyAction.DESTROY
+            request.action() == KeyAction.DESTROY
                 ? null
-                : command(request.action(), request.name(), Option.COMPROMISED)));
+                : command(request.action(), selected, Option.COMPROMISED)));
     List<Problem> untold = problems.stream().filter(this::isUntold).toList();
     paragraphs.add(String.join("\n", layout.apply(untold)).stripTrailing());
     notes.addAll(lastNotes);
@@ -371,7 +378,7 @@ final class Batch {
   private boolean isUntold(Problem problem) {
     if (problem.kind().asksForBackup()) { // it is the next step, or follows the last round
       return notes.stream().noneMatch(it -> it.endsWith(commands.backup()))
-          && !(request.keyAction() == KeyAction.DESTROY
+          && !(request.action() == KeyAction.DESTROY
               && hasLeftItems()
               && problem.severity() != Severity.CRITICAL);
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.actuate.internal.text.ActionAudit;
+import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.backup.internal.BackupProperties;
@@ -30,13 +31,13 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
     List<Marked> marked = new ArrayList<>();
     for (KeysetOwner each : batch.keysets()) {
       batch.perform(
-          each.name(),
+          each,
           null,
-          (performed, risks) ->
+          done ->
               marked.add(
                   new Marked(
                       each,
-                      risks,
+                      done.risks(),
                       Objects.requireNonNullElse(each.status().next().at(), Instant.MAX))));
     }
     marked.sort(Comparator.comparing(Marked::due));
@@ -55,7 +56,7 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
     Optional<String> advice =
         MasterKeyChange.beforeCompromise(batch.keysets(), context.getEnvironment());
     if (advice.isPresent()) {
-      new ActionAudit(context).add(batch.request(), "refused");
+      new ActionAudit(context).add(ActionRequest.of(batch.selected(), batch.request()), "refused");
       throw new RotationRefusedException(
           "No key was marked, because the old master key would wrap the new keys",
           advice.get(),
@@ -72,8 +73,7 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
         new Batch.Result(
             keyset.name(),
             null,
-            Outcome.of(
-                KeyAction.COMPROMISE, null, now.metadata(), now, keyset.data().runs().state()),
+            Outcome.compromised(null, now, keyset.data().runs().state()),
             "All keys of these keysets are marked as compromised, and "
                 + (now.metadata().active().compromised()
                     ? "the old key is still active"
@@ -113,7 +113,7 @@ record CompromiseAll(Batch batch, ConfigurableApplicationContext context, Clock 
       batch.next(
           6,
           first + "back up the store. Then re-encrypt the data.",
-          batch.command(KeyAction.REENCRYPT.text(), "", null));
+          batch.command(KeyAction.REENCRYPT, "", null));
     }
   }
 }

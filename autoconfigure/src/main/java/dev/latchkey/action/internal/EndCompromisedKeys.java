@@ -10,7 +10,6 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
-import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -92,7 +91,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
             + (UncountedData.onlySigns(keyset)
                 ? ""
                 : " " + CompromisedKeys.BEFORE_SCHEDULING + " Unmoved data is lost."),
-        batch.command(KeyAction.SCHEDULE_DESTROY.text(), keyset.name(), Option.COMPROMISED));
+        batch.command(KeyAction.SCHEDULE_DESTROY, keyset.name(), Option.COMPROMISED));
   }
 
   private void perform(KeysetOwner keyset, List<KeyMetadata> keys, String selection)
@@ -102,12 +101,15 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
       sayNone(keyset, selection);
     }
     for (KeyMetadata each : keys) {
-      String key = Long.toString(each.id());
       batch.perform(
-          name,
-          key,
-          (performed, risks) -> {
-            say(name, key, String.valueOf(performed.message()), risks);
+          keyset,
+          each.id(),
+          done -> {
+            say(
+                name,
+                Long.toString(each.id()),
+                String.valueOf(done.response().message()),
+                done.risks());
             batch.done();
           });
     }
@@ -126,10 +128,9 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     }
     List<Long> accepted = batch.destroy(keyset, keys);
     KeysetStatus after = keyset.status();
-    RunState run = keyset.data().runs().state();
     for (long id : accepted) {
       String key = Long.toString(id);
-      say(name, key, Outcome.of(KeyAction.DESTROY, key, after.metadata(), after, run), List.of());
+      say(name, key, Outcome.destroyed(id, after), List.of());
       if (after.metadata().isErased(id)) {
         batch.done();
       } else {
@@ -139,14 +140,14 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
                 name,
                 key,
                 "The destruction has no receipt yet (destruction-waiting).",
-                batch.command(KeyAction.DESTROY.text(), name, key)));
+                batch.command(KeyAction.DESTROY, name, key)));
       }
     }
   }
 
   private void say(String keyset, String key, String message, List<Text> risks) {
     String shared =
-        switch (batch.request().keyAction()) {
+        switch (batch.request().action()) {
           case SCHEDULE_DESTROY ->
               "Keys that are now scheduled for destruction, and no longer usable";
           case CANCEL_DESTROY -> "Keys that are no longer scheduled for destruction";
@@ -181,6 +182,6 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
 
   /** Another action for the same keysets. */
   private String command(KeyAction action) {
-    return batch.command(action.text(), batch.request().name(), Option.COMPROMISED);
+    return batch.command(action, batch.selected(), Option.COMPROMISED);
   }
 }

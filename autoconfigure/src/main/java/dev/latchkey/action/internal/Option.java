@@ -1,10 +1,11 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.key.rotation.KeyAction;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,12 +29,6 @@ enum Option {
   BACKUP_FILE("FILE", "with drill, the backup to check"),
   PRIVATE_KEY("FILE", "with drill, the key that opens the backup");
 
-  static final String STATUS = "status";
-  static final String BACKUP = "backup";
-  static final String DRILL = "drill";
-  static final String DESTRUCTION_STEPS = "destruction-steps";
-  static final String PUBLIC_KEYS = "public-keys";
-
   /** The value of {@link #KEY} that selects each compromised key. */
   static final String COMPROMISED = "compromised";
 
@@ -46,7 +41,7 @@ enum Option {
   }
 
   String property() {
-    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return "latchkey." + RotationDescriptor.kebab(this);
   }
 
   String flag() {
@@ -68,20 +63,21 @@ enum Option {
     return argument.split("[=:\\s]", 2)[0];
   }
 
-  /** The values of {@link #ACTION}. */
-  static List<String> actions() {
-    return Stream.concat(
-            Stream.of(STATUS, BACKUP, DRILL, DESTRUCTION_STEPS, PUBLIC_KEYS, ActionRequest.PAUSE),
-            Stream.of(KeyAction.values()).map(KeyAction::text))
-        .toList();
+  /** Returns the values of {@link #ACTION}, by their names. */
+  static Map<String, Enum<?>> actions() {
+    Map<String, Enum<?>> actions = new LinkedHashMap<>();
+    Stream.<Enum<?>>concat(Stream.of(JarAction.values()), Stream.of(KeyAction.values()))
+        .forEach(each -> actions.put(RotationDescriptor.kebab(each), each));
+    return actions;
   }
 
   static String usage() {
     return Stream.of(values())
             .map(each -> "  %-28s %s\n".formatted(each.example(), each.description))
             .collect(Collectors.joining("", "Options:\n", "Actions: "))
-        + actions().stream()
-            .filter(it -> !it.equals(KeyAction.RESTORE.text()))
+        + actions().entrySet().stream()
+            .filter(it -> it.getValue() != KeyAction.RESTORE)
+            .map(Map.Entry::getKey)
             .collect(Collectors.joining(", "));
   }
 }

@@ -3,17 +3,18 @@ package dev.latchkey.action.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
-import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,21 +27,21 @@ record PauseAll(
 
   private static final Logger logger = LoggerFactory.getLogger(PauseAll.class);
 
-  Report perform(ActionRequest all) {
+  Report perform(RequestedAction all) {
     Map<String, Performed> paused = new TreeMap<>();
     List<Batch.Left> left = new ArrayList<>();
     List<String> lines = new ArrayList<>();
-    List<String> names =
+    List<KeysetOwner> withData =
         keysets.stream()
             .filter(it -> it.data().isReencrypted())
-            .map(KeysetOwner::name)
-            .sorted()
+            .sorted(Comparator.comparing(KeysetOwner::name))
             .toList();
-    for (String name : names) {
+    for (KeysetOwner each : withData) {
+      String name = each.name();
       logger.info("Performing the action pause on keyset {} (requested by {})", name, all.by());
       try {
-        Performed result = (Performed) Objects.requireNonNull(operations.perform(all.on(name)));
-        RunState run = operations.notes(name).run();
+        Performed result = operations.perform(each, all).response();
+        RunState run = each.data().runs().state();
         if (run.isPaused()) {
           paused.put(name, result);
           lines.add(String.valueOf(result.message()));
@@ -58,12 +59,14 @@ record PauseAll(
     left.forEach(each -> lines.add(BatchText.left(List.of(each), null)));
     if (lines.isEmpty()) {
       lines.add(
-          names.isEmpty()
+          withData.isEmpty()
               ? "There is nothing to pause: with these profiles, no keyset has data to re-encrypt."
               : "There is nothing to pause. These keysets have no unfinished run: %s."
-                  .formatted(String.join(", ", names)));
+                  .formatted(
+                      withData.stream().map(KeysetOwner::name).collect(Collectors.joining(", "))));
     }
-    lines.addAll(others.lines(all.action()));
+    String action = all.action().text();
+    lines.addAll(others.lines(action));
     return new Report(
         left.isEmpty() ? ExitCode.DONE : ExitCode.FAILED,
         String.join("\n", lines),
@@ -73,8 +76,8 @@ record PauseAll(
             "left",
             left,
             "leftOut",
-            others.leftOut(all.action()),
+            others.leftOut(action),
             "notChecked",
-            others.notChecked(all.action())));
+            others.notChecked(action)));
   }
 }

@@ -29,7 +29,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
                 Batch.nextStep(
                     7,
                     "If your data still has compromised keys, re-encrypt it once the new keys are active.",
-                    Batch.command(commands, KeyAction.REENCRYPT.text(), "", null)));
+                    Batch.command(commands, KeyAction.REENCRYPT, "", null)));
   }
 
   void perform() throws InterruptedException {
@@ -42,7 +42,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
         batch.skip(
             each.name(),
             "Its run was not started, because an operator has paused the run before it.",
-            batch.command(KeyAction.REENCRYPT.text(), each.name(), null));
+            batch.command(KeyAction.REENCRYPT, each.name(), null));
         continue;
       }
       each.refreshKeys(); // its key may have been replaced during an earlier run
@@ -53,7 +53,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
           8,
           CompromisedKeys.BEFORE_SCHEDULING
               + " Older dumps need the compromised keys. Schedule their destruction only if the drill passes.",
-          batch.command(KeyAction.SCHEDULE_DESTROY.text(), "", Option.COMPROMISED));
+          batch.command(KeyAction.SCHEDULE_DESTROY, "", Option.COMPROMISED));
     }
   }
 
@@ -67,7 +67,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     String name = keyset.name();
     KeysetData data = keyset.data();
     AttendedRun run = data.attendedRun().orElse(null);
-    String alone = batch.command(KeyAction.REENCRYPT.text(), name, null);
+    String alone = batch.command(KeyAction.REENCRYPT, name, null);
     if (run == null && UncountedData.onlySigns(keyset)) {
       batch.say(
           new Batch.Result(
@@ -80,7 +80,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
       batch.skip(
           name,
           "Latchkey cannot re-encrypt the data of this keyset." + MOVE,
-          batch.command(Option.STATUS, name, null));
+          batch.statusCommand(name));
     } else if (!data.isCounted()) {
       batch.skip(
           name,
@@ -89,7 +89,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     } else {
       process.beforeExit(run::leave);
       batch.perform(
-          name, null, (started, risks) -> ended(keyset, new RunWatch(keyset, run).await(), alone));
+          keyset, null, started -> ended(keyset, new RunWatch(keyset, run).await(), alone));
       run.leave(); // after a failure, an instance can resume while this process continues
       return true;
     }

@@ -77,7 +77,7 @@ record Report(ExitCode code, String text, Object body, Map<String, List<String>>
     return error(
         ExitCode.FAILED,
         "The action was interrupted",
-        arguments.isBatch() && arguments.action().equals(KeyAction.REENCRYPT.text())
+        arguments.isBatch() && arguments.is(KeyAction.REENCRYPT)
             ? "Run the same command again. It re-encrypts one keyset after the other, and no instance takes over the keysets that it has not begun."
             : "A running instance resumes a re-encryption, and so does the same command. Before you repeat any other action, check with --latchkey.action=status whether it was performed.");
   }

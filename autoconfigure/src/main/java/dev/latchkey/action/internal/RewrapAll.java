@@ -3,16 +3,15 @@ package dev.latchkey.action.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
-import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,15 +24,13 @@ record RewrapAll(
 
   private static final Logger logger = LoggerFactory.getLogger(RewrapAll.class);
 
-  Report perform(ActionRequest all) {
+  Report perform(RequestedAction all) {
     List<String> names = rotation.owners().stream().map(KeysetOwner::name).sorted().toList();
     Map<String, Performed> done = new LinkedHashMap<>();
     for (String name : names) {
       logger.info("Performing the action rewrap on keyset {} (requested by {})", name, all.by());
-      ActionRequest one =
-          new ActionRequest(name, all.action(), all.key(), all.data(), all.force(), all.by());
       try {
-        done.put(name, (Performed) Objects.requireNonNull(operations.perform(one)));
+        done.put(name, operations.perform(rotation.owned(name).orElseThrow(), all).response());
       } catch (LatchkeyException ex) {
         return Report.of(
                 ex, remedy -> JarCommands.in(context.getEnvironment()).advice(name, remedy))
@@ -48,7 +45,8 @@ record RewrapAll(
       lines.add("The application owns no keyset.");
     }
     OtherKeysets others = OtherKeysets.in(context);
-    lines.addAll(others.lines(all.action()));
+    String action = all.action().text();
+    lines.addAll(others.lines(action));
     List<String> masterKey = MasterKeyChange.linesFor(rotation.keysets(), context);
     lines.addAll(masterKey);
     return new Report(
@@ -58,9 +56,9 @@ record RewrapAll(
                 "keysets",
                 done,
                 "leftOut",
-                others.leftOut(all.action()),
+                others.leftOut(action),
                 "notChecked",
-                others.notChecked(all.action())))
+                others.notChecked(action)))
         .listingNotes(masterKey);
   }
 }

@@ -37,7 +37,9 @@ public enum KeyAction {
   /** Turn the columns that are written as plaintext back into plaintext; needs force. */
   DECRYPT(false),
   /** Count the stored data of each key on this instance, for its status. Changes nothing. */
-  COUNT(false);
+  COUNT(false),
+  /** Stop an unfinished run on all instances, until it is requested again. */
+  PAUSE(false);
 
   private final boolean needsKey;
 
@@ -53,6 +55,11 @@ public enum KeyAction {
   /** Whether it accepts the id of a key. */
   public boolean takesKey() {
     return needsKey || this == COMPROMISE;
+  }
+
+  /** Whether it starts or resumes a run, and so accepts a rate. */
+  public boolean startsRun() {
+    return this == REENCRYPT || this == DECRYPT;
   }
 
   /** The name of the action, such as {@code schedule-destroy}. */

@@ -1,13 +1,16 @@
 package dev.latchkey.actuate.internal.text;
 
+import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
+
 import dev.latchkey.key.rotation.KeyAction;
-import java.util.Arrays;
+import dev.latchkey.key.rotation.internal.RequestedAction;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that an operator requests, at the endpoint or on the command line.
+ * An action as an operator writes it, at the endpoint or on the command line.
  *
  * @param name that of a keyset, secret or certificate
  * @param key the ID of a key, for actions that take one
@@ -24,90 +27,59 @@ public record ActionRequest(
     String by,
     @Nullable String rate) {
 
-  /** The action that stops a run. A new {@link KeyAction} would break a user's switch. */
-  public static final String PAUSE = "pause";
-
   /** The names of the actions on a keyset, as the end of a sentence. */
   public static final String ACTIONS =
-      Stream.concat(Arrays.stream(KeyAction.values()).map(KeyAction::text), Stream.of(PAUSE))
-          .map(each -> '"' + each + '"')
+      Stream.of(KeyAction.values())
+          .map(each -> '"' + each.text() + '"')
           .collect(Collectors.joining(", ", "one of ", "."));
 
-  /** A request without a rate. */
-  public ActionRequest(
-      String name,
-      String action,
-      @Nullable String key,
-      @Nullable String data,
-      boolean force,
-      String by) {
-    this(name, action, key, data, force, by, null);
-  }
-
-  /** The same request for another keyset. */
-  public ActionRequest on(String keyset) {
-    return new ActionRequest(keyset, action, key, data, force, by, rate);
-  }
-
-  public boolean isPause() {
-    return action.equals(PAUSE);
-  }
-
-  public boolean startsRun() {
-    return action.equals(KeyAction.REENCRYPT.text()) || action.equals(KeyAction.DECRYPT.text());
+  /** Writes an action on a keyset, for the audit trail. */
+  public static ActionRequest of(String keyset, RequestedAction it) {
+    return new ActionRequest(
+        keyset,
+        it.action().text(),
+        Objects.toString(it.key(), null),
+        it.data(),
+        it.force(),
+        it.by(),
+        Objects.toString(it.rate(), null));
   }
 
   /**
-   * The rate of a run; 0 for no limit, and null to keep the stored rate.
+   * Returns the action on a keyset.
    *
-   * @throws InvalidRequestException if it is unexpected, or not a whole number
+   * @throws InvalidRequestException if the action is unknown, or a parameter does not fit it
    */
-  public @Nullable Long rowsPerSecond() {
-    if (rate == null) {
-      return null;
-    }
-    if (!startsRun()) {
-      throw new InvalidRequestException("Only \"reencrypt\" and \"decrypt\" accept \"rate\".");
-    }
-    if (!rate.matches("[0-9]{1,18}")) {
-      throw new InvalidRequestException(
-          "Invalid \"rate\": expected a whole number of rows per second, such as 500, or 0 for no limit.");
-    }
-    return Long.valueOf(rate);
-  }
-
-  /**
-   * The action on a keyset.
-   *
-   * @throws InvalidRequestException if there is none with this name
-   */
-  public KeyAction keyAction() {
-    return KeyAction.find(action)
-        .orElseThrow(() -> new InvalidRequestException("Unknown action: expected " + ACTIONS));
-  }
-
-  /**
-   * The key of an action on a keyset.
-   *
-   * @throws InvalidRequestException if it is missing, unexpected or not a number
-   */
-  public @Nullable Long keyId() {
+  public RequestedAction parse() {
+    RequestedAction parsed = parseWithoutKey();
     if (key == null) {
-      if (keyAction().needsKey()) {
-        throw new InvalidRequestException(
-            "\"%s\" requires \"key\", the ID of a key.".formatted(action));
-      }
-      return null;
+      require(
+          !parsed.action().needsKey(),
+          "\"%s\" requires \"key\", the ID of a key.".formatted(action));
+      return parsed;
     }
-    if (!keyAction().takesKey()) {
-      throw new InvalidRequestException("\"%s\" does not accept \"key\".".formatted(action));
-    }
+    require(parsed.action().takesKey(), "\"%s\" does not accept \"key\".".formatted(action));
     try {
-      return Long.valueOf(key);
+      return parsed.withKey(Long.parseLong(key));
     } catch (NumberFormatException ex) {
       throw new InvalidRequestException(
           "Invalid \"key\": expected a numeric key ID, as shown by the status.");
     }
+  }
+
+  /** Returns the action for a caller that selects the keys itself. */
+  public RequestedAction parseWithoutKey() {
+    KeyAction known =
+        KeyAction.find(action)
+            .orElseThrow(() -> new InvalidRequestException("Unknown action: expected " + ACTIONS));
+    require(data == null || known == KeyAction.FORGET, "Only \"forget\" accepts \"data\".");
+    require(
+        rate == null || known.startsRun(), "Only \"reencrypt\" and \"decrypt\" accept \"rate\".");
+    require(
+        rate == null || rate.matches("[0-9]{1,18}"),
+        "Invalid \"rate\": expected a whole number of rows per second, such as 500, or 0 for no limit.");
+    return new RequestedAction(
+        known, null, data, rate == null ? null : Long.valueOf(rate), force, by);
   }
 
   /** The details of its entry in the audit trail. */

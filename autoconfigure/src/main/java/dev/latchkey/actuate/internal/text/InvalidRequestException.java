@@ -7,6 +7,13 @@ public final class InvalidRequestException extends RuntimeException {
     super(reason);
   }
 
+  /** Throws this exception unless a condition holds. */
+  public static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new InvalidRequestException(otherwise);
+    }
+  }
+
   /** What is wrong, in whole sentences. */
   public String reason() {
     return String.valueOf(getMessage());

@@ -1,9 +1,11 @@
 package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.key.KeysetMetadata;
-import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.RequestedAction;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.RunState;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one sentence what an action on a keyset has done. */
@@ -14,19 +16,14 @@ public final class Outcome {
   /**
    * The sentence with which the response begins.
    *
-   * @param subject the ID of the key or the name of the data that the request named, or null
    * @param before the keys before the action
    */
   public static String of(
-      KeyAction action,
-      @Nullable String subject,
-      KeysetMetadata before,
-      KeysetStatus after,
-      RunState run) {
+      RequestedAction request, Rotator.Result result, KeysetMetadata before, KeysetStatus after) {
     String keyset = after.id().name();
     long active = after.metadata().active().id();
-    String key = "Key %s of keyset %s".formatted(subject, keyset);
-    return switch (action) {
+    String key = key(request.key(), after);
+    return switch (request.action()) {
       case ROTATE ->
           active == before.active().id()
               ? "Keyset %s will rotate without a further request: key %s stays active until a running instance has checked all rows."
@@ -35,39 +32,50 @@ public final class Outcome {
                   .formatted(keyset, active, before.active().id());
       case DISABLE -> key + " is disabled, and no longer decrypts or verifies.";
       case ENABLE -> key + " decrypts and verifies again.";
-      case COMPROMISE ->
-          "%s marked as compromised, and key %s is %s."
-              .formatted(
-                  subject == null ? "All keys of keyset %s are".formatted(keyset) : key + " is",
-                  active,
-                  after.metadata().active().compromised() ? untilReplaced(after, run) : "active");
+      case COMPROMISE -> compromised(request.key(), after, result.run());
       case SCHEDULE_DESTROY -> key + " is scheduled for destruction, and no longer usable.";
       case CANCEL_DESTROY -> key + " is no longer scheduled for destruction.";
-      case DESTROY ->
-          after.openDestructions().keySet().stream().anyMatch(id -> id.toString().equals(subject))
-              ? key + " is being destroyed: the keyset's status shows the step that is still open."
-              : key + " is destroyed.";
+      case DESTROY -> destroyed(Objects.requireNonNull(request.key()), after);
       case REENCRYPT ->
-          "The data of keyset %s is being re-encrypted with key %s, in the background."
-              .formatted(keyset, active);
-      case DECRYPT -> decrypting(keyset, "plaintext");
+          "The data of keyset %s is being re-encrypted with key %s, in the background.%s"
+              .formatted(keyset, active, RunText.rate(result.run()));
+      case DECRYPT ->
+          "The columns of keyset %s that are written as %s are being decrypted, in the background."
+              .formatted(keyset, result.plainForm());
+      case PAUSE -> RunText.paused(result.pause(), after, result.run());
       case COUNT ->
           after.data().isEmpty()
               ? "Keyset %s has no data that this instance can count.".formatted(keyset)
               : "This instance counted the data of keyset %s: each key shows its references."
                   .formatted(keyset);
-      case FORGET -> "Keyset %s no longer waits for a count of %s.".formatted(keyset, subject);
+      case FORGET ->
+          "Keyset %s no longer waits for a count of %s.".formatted(keyset, request.data());
       case REWRAP -> rewrapped(keyset, after.wrapping());
       case RESTORE -> "The store holds the keys of keyset %s again.".formatted(keyset);
     };
   }
 
-  /**
-   * The sentence for a decryption, after which the columns store plaintext or a converter's text.
-   */
-  public static String decrypting(String keyset, String plainForm) {
-    return "The columns of keyset %s that are written as %s are being decrypted, in the background."
-        .formatted(keyset, plainForm);
+  /** Returns the sentence after the compromise of one key, or of all keys if that is null. */
+  public static String compromised(@Nullable Long key, KeysetStatus after, RunState run) {
+    return "%s marked as compromised, and key %s is %s."
+        .formatted(
+            key == null
+                ? "All keys of keyset %s are".formatted(after.id().name())
+                : key(key, after) + " is",
+            after.metadata().active().id(),
+            after.metadata().active().compromised() ? untilReplaced(after, run) : "active");
+  }
+
+  /** Returns the sentence after the request to destroy a key. */
+  public static String destroyed(long key, KeysetStatus after) {
+    return after.openDestructions().containsKey(key)
+        ? key(key, after)
+            + " is being destroyed: the keyset's status shows the step that is still open."
+        : key(key, after) + " is destroyed.";
+  }
+
+  private static String key(@Nullable Long key, KeysetStatus keyset) {
+    return "Key %s of keyset %s".formatted(key, keyset.id().name());
   }
 
   /**

@@ -28,6 +28,7 @@ import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.RecentUses;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.key.rotation.internal.data.StrandedData;
 import dev.latchkey.key.rotation.internal.data.UncountedWrites;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
@@ -495,40 +496,38 @@ public final class KeysetOwner implements Rotator {
   }
 
   @Override
-  public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
-    return perform(action, key, force, by, null);
-  }
-
-  /**
-   * Performs what an operator requests.
-   *
-   * @param rate for a run, the most rows per second; 0 for no limit, and null to keep the rate
-   */
-  public Optional<String> perform(
-      KeyAction action, @Nullable Long key, boolean force, String by, @Nullable Long rate) {
-    return Text.join(". ", request(action, key, force, by, rate));
-  }
-
-  /** Performs what an operator requests, and returns each of its risks with its details. */
-  public List<Text> request(
-      KeyAction action, @Nullable Long key, boolean force, String by, @Nullable Long rate) {
-    if (action == KeyAction.COUNT) {
-      data.countAll(); // without the lock, since it may take long
-      return List.of();
+  public Result perform(RequestedAction request) {
+    RunPause pause = RunPause.NO_RUN;
+    List<Text> risks = List.of();
+    switch (request.action()) { // three actions take no lock, so that no refresh holds them up
+      case COUNT -> data.countAll();
+      case FORGET -> risks = forget(request.data(), request.by());
+      case PAUSE -> {
+        pause = data.runs().pause(request.by());
+        risks = Stream.ofNullable(pause.risk()).map(Text::valueOf).toList();
+      }
+      default -> risks = performWithLock(request);
     }
+    return new Result(risks, data.runs().state(), pause, data.plainForm());
+  }
+
+  private List<Text> performWithLock(RequestedAction request) {
+    KeyAction action = request.action();
+    Long key = request.key();
+    boolean force = request.force();
+    String by = request.by();
     Inquiry inquiry = requests.prepare(action, key, force);
     synchronized (this) {
       try {
         List<Text> note = List.of();
         switch (action) {
-          case FORGET -> forget(null, by);
           case REENCRYPT -> {
             keyset.follow(); // refuses after a rollback
-            data.reencrypt(by, rate);
+            data.reencrypt(by, request.rate());
           }
           case DECRYPT -> {
             keyset.follow();
-            note = List.of(Text.valueOf(data.decrypt(force, by, rate)));
+            note = List.of(Text.valueOf(data.decrypt(force, by, request.rate())));
           }
           case RESTORE -> {
             note = restorer.restore(force).stream().map(Text::valueOf).toList();
@@ -650,11 +649,16 @@ public final class KeysetOwner implements Rotator {
   /**
    * Removes the stored name of data, so that keys can be destroyed without counting that data.
    *
+   * @return the risk
    * @throws dev.latchkey.key.rotation.RotationRefusedException unless the name is stored, and this
    *     instance lacks the data
    */
-  public void forget(@Nullable String name, String by) {
+  public List<Text> forget(@Nullable String name, String by) {
     data.forget(name, by);
+    return List.of(
+        Text.of(
+            "Keyset %s: keys can now be destroyed without a count of %s. If that data is still encrypted with a key, it is lost when the key is destroyed",
+            name(), String.valueOf(name)));
   }
 
   /** Lists the steps in the store and the KMS that destroy a key, in order. Changes nothing. */

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -100,10 +99,16 @@ public final class KeysetReader implements Rotator {
   }
 
   @Override
-  public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+  public Result perform(RequestedAction request) {
+    if (request.action() == KeyAction.PAUSE) {
+      throw new RotationRefusedException(
+          "Keyset %s: this application does not own it".formatted(name()),
+          "Pause its run in %s, its owner.".formatted(owner()),
+          null);
+    }
     throw new RotationRefusedException(
         "Keyset %s belongs to %s: this application only reads it".formatted(name(), owner()),
-        "Request '%s' at the rotation endpoint of %s.".formatted(action.text(), owner()),
+        "Request '%s' at the rotation endpoint of %s.".formatted(request.action().text(), owner()),
         null);
   }
 

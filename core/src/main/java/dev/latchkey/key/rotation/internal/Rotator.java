@@ -1,8 +1,11 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.data.RunPause;
+import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,15 +48,27 @@ public interface Rotator {
   /**
    * Performs what an operator requests.
    *
-   * @param key the id of the key that it concerns; null if the action needs none
-   * @param force whether to override what prevents it, as far as no data can be lost
-   * @param by who requests it
-   * @return the risk that was taken, or what an operator should know, if anything
    * @throws dev.latchkey.key.rotation.RotationRefusedException if it is not allowed, or not yet
    * @throws dev.latchkey.StoreUnavailableException if the store does not respond, or its response
    *     is not proven to be its newest
    */
-  Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by);
+  Result perform(RequestedAction request);
+
+  /** Performs an action that takes neither data nor a rate, and returns its risks as one text. */
+  default Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    return Text.join(
+        ". ", perform(new RequestedAction(action, key, null, null, force, by)).risks());
+  }
+
+  /**
+   * What an action has done, beyond what the status shows.
+   *
+   * @param risks the risks that were taken, and what an operator should know
+   * @param run what the last run is doing after the action
+   * @param pause the run that the action has paused
+   * @param plainForm what a decryption writes to the columns
+   */
+  record Result(List<Text> risks, RunState run, RunPause pause, String plainForm) {}
 
   KeysetStatus status();
 

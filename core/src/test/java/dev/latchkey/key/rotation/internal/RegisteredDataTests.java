@@ -58,6 +58,21 @@ class RegisteredDataTests {
   private String template = "AES256_GCM";
   private RotationPolicy policy = RotationPolicy.NEVER.withEnd("rotation.", DAY, WEEK);
 
+  @ParameterizedTest
+  @EnumSource(names = {"PAUSE", "COUNT", "FORGET"})
+  void performsWhileARefreshHoldsTheLock(KeyAction action) {
+    instance(rows(IBANS, () -> 0));
+    KeysetOwner worker = instance();
+    RequestedAction request =
+        new RequestedAction(
+            action, null, action == KeyAction.FORGET ? IBANS : null, null, false, "alice");
+
+    synchronized (worker) {
+      assertThat(CompletableFuture.supplyAsync(() -> worker.perform(request)))
+          .succeedsWithin(Duration.ofSeconds(30));
+    }
+  }
+
   @Test
   void endsNoKeyAutomaticallyUntilMissingDataIsForgotten() {
     KeysetOwner web = instance(rows(IBANS, () -> 0));

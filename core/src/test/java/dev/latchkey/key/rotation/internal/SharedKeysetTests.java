@@ -42,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,7 +139,7 @@ class SharedKeysetTests {
       assertThat(foreign.rotator.status().next())
           .isEqualTo(new NextStep(NextStep.Action.NONE, null, null, null));
       assertThat(foreign.rotator.status().problem()).isNull();
-      for (KeyAction action : KeyAction.values()) {
+      for (KeyAction action : EnumSet.complementOf(EnumSet.of(KeyAction.PAUSE))) {
         assertThatExceptionOfType(RotationRefusedException.class)
             .isThrownBy(() -> foreign.rotator.perform(action, 1L, true, "unknown"))
             .withMessage("Keyset invoices belongs to billing: this application only reads it");

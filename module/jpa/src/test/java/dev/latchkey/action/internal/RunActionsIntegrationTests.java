@@ -20,6 +20,7 @@ import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
@@ -166,7 +167,8 @@ class RunActionsIntegrationTests {
         "insert into account select n, n || '@x' from generate_series(1, 1200) n");
     serve(
         it -> {
-          it.keyset("customers").perform(KeyAction.REENCRYPT, null, false, "alice", 1L);
+          it.keyset("customers")
+              .perform(new RequestedAction(KeyAction.REENCRYPT, null, null, 1L, false, "alice"));
           await().until(() -> it.keyset("customers").status().reencryption().read() > 0);
           assertThat(act(4, "action=status"))
               .contains(
@@ -207,7 +209,8 @@ class RunActionsIntegrationTests {
     String command = "--latchkey.action=reencrypt --latchkey.keyset=customers";
     serve(
         it -> {
-          it.keyset("customers").perform(KeyAction.REENCRYPT, null, false, "alice", 1L);
+          it.keyset("customers")
+              .perform(new RequestedAction(KeyAction.REENCRYPT, null, null, 1L, false, "alice"));
           await().until(() -> it.keyset("customers").status().reencryption().read() > 0);
           synchronized (it.keyset("customers").data().runs()) { // holds back its reports
             clock.advance(Duration.ofMinutes(5));

@@ -114,7 +114,7 @@ class OffboardingIntegrationTests {
     Object atEndpoint =
         shop.instance()
             .getBean(RotationOperations.class)
-            .perform(new ActionRequest("files", "compromise", null, null, false, "alice"));
+            .perform(new ActionRequest("files", "compromise", null, null, false, "alice", null));
     assertThat(((RotationDescriptor.Performed) atEndpoint).risk()).containsSubsequence(order);
 
     Map<Long, String> exposed = storedKeys(List.of("files", "tokens"));
@@ -289,7 +289,7 @@ class OffboardingIntegrationTests {
       for (String each : keysets) {
         shop.instance()
             .getBean(RotationOperations.class)
-            .perform(new ActionRequest(each, "rotate", null, null, true, "alice"));
+            .perform(new ActionRequest(each, "rotate", null, null, true, "alice", null));
       }
     }
     shop.jar(commands(7, 3).get(2).replace("all-keysets=true", "keyset=customers-index"), 0);

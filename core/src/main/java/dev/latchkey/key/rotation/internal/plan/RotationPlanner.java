@@ -370,7 +370,7 @@ public record RotationPlanner(
       case CANCEL_DESTROY ->
           move(key, EnumSet.of(DESTROY_SCHEDULED), key.stateBeforeDestroyScheduled());
       case DESTROY -> destroy(key);
-      case ROTATE, RESTORE, REWRAP, REENCRYPT, FORGET, DECRYPT, COUNT ->
+      case ROTATE, RESTORE, REWRAP, REENCRYPT, FORGET, DECRYPT, COUNT, PAUSE ->
           throw new IllegalArgumentException(action + " concerns no key");
     };
   }
