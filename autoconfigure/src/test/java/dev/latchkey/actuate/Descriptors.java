@@ -172,6 +172,7 @@ public final class Descriptors {
         "reencrypt",
         null,
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 }

@@ -123,7 +123,7 @@ final class ReencryptionFleetIntegrationTests {
     KeysetStore store = context.getBean(Backend.class).keysets();
     return new CompanionDocuments(store, ReencryptionDocument.KIND)
         .load(new KeysetId("crm", "customers"))
-        .map(document -> JobState.read(document.content()).status(List.of(), false))
+        .map(document -> JobState.read(document.content()).status(List.of(), false, null))
         .orElseThrow();
   }
 

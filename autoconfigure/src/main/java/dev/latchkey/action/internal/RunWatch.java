@@ -29,7 +29,7 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
     String shown = "";
     boolean ignoresRate = state().reasonToIgnoreRate() != null;
     int failures = 0;
-    String rate = RunText.rate(state());
+    String rate = RunText.rate(keyset.status(), state());
     if (!rate.isEmpty()) {
       System.err.println(rate.strip());
     }
@@ -56,7 +56,8 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
     }
     keyset.refreshKeys(); // a rotation in the last seconds outdates the run
     End end = end(Objects.requireNonNull(keyset.status().reencryption()));
-    return new End(end.code(), end.message() + (ignoresRate ? rate : RunText.rate(state())));
+    return new End(
+        end.code(), end.message() + (ignoresRate ? rate : RunText.rate(keyset.status(), state())));
   }
 
   private RunState state() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
-import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.Member;
 import dev.latchkey.releases.members.MemberApplication;
@@ -121,7 +120,7 @@ class StoredMembersTests {
         await()
             .until(
                 () -> endpoint.rotation().keysets().get("phone-index").reencryption().complete());
-        assertThat(application.getBean(RotationOperations.class).notes("phone-index").run().rate())
+        assertThat(endpoint.rotation().keysets().get("phone-index").reencryption().rate())
             .isEqualTo(500);
         assertThat(database.queryForObject("select count(phone_hash) from member", Long.class))
             .isEqualTo(FillRecording.MEMBERS);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
-import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.releases.members.MemberApplication;
 import dev.latchkey.releases.payees.PauseRecording;
 import dev.latchkey.releases.payees.PayeeApplication;
@@ -92,7 +91,7 @@ class StoredPayeesTests {
       await()
           .until(
               () -> MemberApplication.job(application, "payees").path("complete").asBoolean(false));
-      assertThat(application.getBean(RotationOperations.class).notes("payees").run().rate())
+      assertThat(endpoint.rotation().keysets().get("payees").reencryption().rate())
           .isEqualTo(PauseRecording.RATE);
       assertThat(oldRows(database)).isZero();
       assertThat(read(application)).isEqualTo(values);

@@ -223,6 +223,7 @@ public record KeysetStatus(
    * @param rows the same figures for whole rows; null if the version that ran it did not store them
    * @param failures the first rows that were left unchanged
    * @param triggers the triggers that its updates fire, which may copy the old values elsewhere
+   * @param rate the limit in rows per second; null if no limit applies
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Reencryption(
@@ -242,12 +243,12 @@ public record KeysetStatus(
       String action,
       @Nullable Rows rows,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Failure> failures,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers,
+      @Nullable Long rate) {
 
     public Reencryption {
-      action = action == null ? KeyAction.REENCRYPT.text() : action;
-      failures = failures == null ? List.of() : List.copyOf(failures);
-      triggers = triggers == null ? List.of() : List.copyOf(triggers);
+      failures = List.copyOf(failures);
+      triggers = List.copyOf(triggers);
     }
 
     /**

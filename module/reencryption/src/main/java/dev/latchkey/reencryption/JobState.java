@@ -362,8 +362,9 @@ record JobState(
   /**
    * @param skipped the data that is still left out
    * @param hasChanged whether its key or the mode of a column has changed since it began
+   * @param limit the rate that applies to the run
    */
-  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged) {
+  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged, @Nullable Long limit) {
     boolean outdated = progress.complete() && hasChanged;
     boolean waits = progress.complete() && !skipped.isEmpty();
     Position position = progress.position();
@@ -391,7 +392,8 @@ record JobState(
         progress.columns().stream()
             .flatMap(column -> column.triggers().stream())
             .distinct()
-            .toList());
+            .toList(),
+        limit);
   }
 
   String write() {

@@ -40,7 +40,6 @@ record RunReport(
         work != null ? Claim.HERE : last.claim(stored.age()),
         isDue(last, stored.age()),
         last.decrypts(),
-        urgency.rateOf(last),
         urgency.reasonToIgnoreRate(last).orElse(null),
         writers
             .endOfWait(last)
@@ -79,7 +78,8 @@ record RunReport(
         .status(
             planner.skipped(state),
             (!state.decryptsData() && planner.precedesRotation(state))
-                || (scope != null && data.encryptsAnyOf(scope.plain())));
+                || (scope != null && data.encryptsAnyOf(scope.plain())),
+            urgency.rateOf(last(stored, work)));
   }
 
   /**

@@ -151,11 +151,11 @@ class PausedRunTests {
     operator.start("bob", 1_000_000L);
 
     end(worker);
-    assertThat(worker.state().rate()).isEqualTo(1_000_000L);
+    assertThat(worker.status().rate()).isEqualTo(1_000_000L);
     assertThat(shelf.read).hasSize(ROWS);
     operator.start("bob", null);
     end(operator);
-    assertThat(operator.state().rate()).isEqualTo(1_000_000L);
+    assertThat(operator.status().rate()).isEqualTo(1_000_000L);
     operator.start("bob", 0L);
     assertThat(stored().write()).doesNotContain("\"rate");
   }
@@ -175,7 +175,7 @@ class PausedRunTests {
     worker.start("alice", null);
 
     assertThat(worker.state().reasonToIgnoreRate()).isEqualTo("searches fail or miss rows");
-    assertThat(worker.state().rate()).isNull();
+    assertThat(worker.status().rate()).isNull();
     await().until(() -> !thread(worker).isAlive());
     assertThat(operator.pause("bob").risk()).contains("Searches keep failing");
     assertThat(stored().rate()).isOne();

@@ -243,7 +243,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             ? ""
             : ", %s per second, about %s left"
                 .formatted(Text.number(rows.perSecond()), PageText.of(left)),
-        RunText.limit(notes.run()),
+        RunText.limit(run),
         run.problem() == null || notes.run().isPaused() ? "" : ". " + run.problem(),
         notes.run().awaitsInstance()
             ? Markup.of(

@@ -38,7 +38,7 @@ public final class Outcome {
       case DESTROY -> destroyed(Objects.requireNonNull(request.key()), after);
       case REENCRYPT ->
           "The data of keyset %s is being re-encrypted with key %s, in the background.%s"
-              .formatted(keyset, active, RunText.rate(result.run()));
+              .formatted(keyset, active, RunText.rate(after, result.run()));
       case DECRYPT ->
           "The columns of keyset %s that are written as %s are being decrypted, in the background."
               .formatted(keyset, result.plainForm());

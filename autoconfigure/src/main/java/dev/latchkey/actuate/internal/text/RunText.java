@@ -40,8 +40,9 @@ public final class RunText {
   }
 
   /** The sentences on the rate of a run, after a space; empty if no rate is stored. */
-  public static String rate(RunState state) {
-    Long rate = state.rate();
+  public static String rate(KeysetStatus keyset, RunState state) {
+    Reencryption run = keyset.reencryption();
+    Long rate = run == null ? null : run.rate();
     String reason = state.reasonToIgnoreRate();
     if (rate != null) {
       return " This run and later runs are limited to %s rows per second."
@@ -53,8 +54,8 @@ public final class RunText {
   }
 
   /** The rate as a further item in a run's figures; empty if the run has no limit. */
-  public static String limit(RunState state) {
-    return state.rate() == null ? "" : ", limited to %s rows per second".formatted(state.rate());
+  public static String limit(Reencryption run) {
+    return run.rate() == null ? "" : ", limited to %s rows per second".formatted(run.rate());
   }
 
   /** {@code Re-encryption} or {@code Decryption}. */
@@ -86,7 +87,7 @@ public final class RunText {
         "%s %s: %s rows read, %s changed, %s failed"
             .formatted(kind(run), stateOf(run, state), rows.read(), rows.changed(), rows.failed());
     if (run.complete() || run.outdated()) {
-      return figures + limit(state);
+      return figures + limit(run);
     }
     Long remaining = remaining(run, state);
     return figures
@@ -95,7 +96,7 @@ public final class RunText {
             ? ""
             : ", about %s left"
                 .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))))
-        + limit(state)
+        + limit(run)
         + (run.problem() == null || state.isPaused() ? "" : "; " + run.problem());
   }
 

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isDue whether an instance begins a run or its next pass without a request
  * @param decrypted the names of the data that the run decrypts; empty for a re-encryption
- * @param rate the limit in rows per second; null if no limit applies
  * @param reasonToIgnoreRate why the unfinished run ignores the rate of earlier runs; or null
  * @param timeToNextPass how long a run between its passes still waits; null if that is unknown
  */
@@ -21,7 +20,6 @@ public record RunState(
     Claim claim,
     boolean isDue,
     List<String> decrypted,
-    @Nullable Long rate,
     @Nullable String reasonToIgnoreRate,
     @Nullable Duration timeToNextPass) {
 
@@ -32,17 +30,6 @@ public record RunState(
   /** The advice for a run that {@link #awaitsInstance}. Its {@link #resumption} follows. */
   public static final Text NO_WORKER =
       Text.of("No instance is working on the run. Start an instance, or resume the run yourself.");
-
-  /** Creates the state of a run that waits for no particular time. */
-  public RunState(
-      Phase phase,
-      Claim claim,
-      boolean isDue,
-      List<String> decrypted,
-      @Nullable Long rate,
-      @Nullable String reasonToIgnoreRate) {
-    this(phase, claim, isDue, decrypted, rate, reasonToIgnoreRate, null);
-  }
 
   /** A run is in the first of these phases that applies. */
   public enum Phase {

@@ -253,7 +253,8 @@ final class TestData {
               "reencrypt",
               null,
               List.of(),
-              List.of());
+              List.of(),
+              null);
     }
 
     @Override
