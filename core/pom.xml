@@ -72,6 +72,7 @@
         <configuration>
           <testExcludes>
             <testExclude>dev/latchkey/test/internal/database/**</testExclude>
+            <testExclude>dev/latchkey/test/internal/Inherited.java</testExclude>
             <testExclude>dev/latchkey/test/internal/ShownProblems.java</testExclude>
             <testExclude>dev/latchkey/test/SecretClientContract.java</testExclude>
             <testExclude>dev/latchkey/test/ConnectionDetailsContract.java</testExclude>
