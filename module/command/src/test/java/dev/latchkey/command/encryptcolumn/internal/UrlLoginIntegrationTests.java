@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
@@ -19,6 +20,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A login in {@code spring.datasource.url}. Each driver has its own order of precedence. */
@@ -61,6 +63,39 @@ class UrlLoginIntegrationTests extends ClubProject {
             start + PostgresServer.shared().url() + "?currentSchema=" + schema,
             "spring.datasource.hikari.username=" + schema,
             "spring.datasource.hikari.password=" + PASSWORD));
+
+    Run run = Run.in(project, "encrypt-column");
+
+    assertThat(run.out()).as(run.err()).contains("club_member.email: 0 plain");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "latchkey.datasource.secret=db, true, nobody",
+    "latchkey.datasource.secret=db, false, %s",
+    "latchkey.datasources.dataSource.secret=db, true, ${dir@dev#username}"
+  })
+  void logsInWithTheRotatingSecretOfThePool(String line, boolean hasUsername, String shared)
+      throws IOException {
+    usePostgres();
+    createMembers();
+    String password = "a${b}#{c}:\\d";
+    jdbc.execute("create user %s superuser password '%s'".formatted(schema, password));
+    Path secret = Files.createDirectories(project.resolve("mounted/db"));
+    Files.writeString(secret.resolve("password"), password);
+    if (hasUsername) {
+      Files.writeString(secret.resolve("username"), schema);
+    }
+    Files.write(
+        project.resolve("application.properties"),
+        List.of(
+            "spring.datasource.url=" + PostgresServer.shared().url() + "?currentSchema=" + schema,
+            "spring.datasource.username=" + shared.formatted(schema),
+            "spring.datasource.password=${dir@dev#password}",
+            "latchkey.directory.root=mounted",
+            "#---",
+            "latchkey.secrets.db.reference=dir@db",
+            line));
 
     Run run = Run.in(project, "encrypt-column");
 
