@@ -69,7 +69,7 @@ public final class LookupAutoConfiguration {
               : data;
     }
 
-    /** A sanitizing function cannot tell where a request begins. */
+    /** A sanitizing function does not know where a request begins. */
     @Bean
     OperationInvokerAdvisor latchkeyMaskingAdvisor(SecretProperties latchkeySecretProperties) {
       return (endpoint, type, parameters, invoker) ->

@@ -284,7 +284,7 @@ class AddToTests {
 
     assertThat(apply(module, OLD)).as(output).isZero();
 
-    assertThat(output).contains("in the application's directory").doesNotContain("${latchkey");
+    assertThat(output).contains("run this script with its directory").doesNotContain("${latchkey");
     assertAdded(before, effective(module), true);
     assertThat(read(module))
         .contains("<url>file:///${project.basedir}/" + way + "/.mvn/latchkey<")
