@@ -102,7 +102,6 @@ public final class RotationEndpointAutoConfiguration {
 
   @Bean
   @ConditionalOnAvailableEndpoint(endpoint = RotationEndpoint.class)
-  @ConditionalOnMissingBean
   RotationEndpointWebExtension latchkeyRotationEndpointWebExtension(
       RotationEndpoint endpoint,
       RotationStatus rotation,

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
@@ -269,9 +271,18 @@ class WebStackTests {
 
     @Bean
     @ConditionalOnProperty("policies")
-    RotationEndpointWebExtension extension(RotationEndpoint endpoint) {
-      return new RotationEndpointWebExtension(
-          endpoint, () -> Map.of("operator", "path \"x\" {}\n"), Clock.systemUTC());
+    static BeanPostProcessor withPolicies(ObjectProvider<RotationEndpoint> endpoint) {
+      return new BeanPostProcessor() {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+          return bean instanceof RotationEndpointWebExtension
+              ? new RotationEndpointWebExtension(
+                  endpoint.getObject(),
+                  () -> Map.of("operator", "path \"x\" {}\n"),
+                  Clock.systemUTC())
+              : bean;
+        }
+      };
     }
   }
 
