@@ -1,8 +1,6 @@
 package dev.latchkey.annotation.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.DaemonThreads;
-import dev.latchkey.key.document.internal.KeysetPreloading;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +17,7 @@ import org.springframework.util.Assert;
  * what modules add to it, and for each rotating secret, such as {@code paymentsRotatingSecret}, for
  * injection with {@link RotatingKey}. An existing bean of that name replaces it.
  *
- * <p>This neither reads the store nor creates keys, but begins the {@link KeysetPreloading}. After
+ * <p>This registers definitions only: it neither reads the store nor creates keys. After
  * ahead-of-time processing, the definitions exist already and are only compared with the
  * configuration.
  */
@@ -36,11 +34,7 @@ public final class KeysetBeanRegistrar
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
     Assert.state(environment != null, "No environment");
-    ConfiguredKeysets configured = ConfiguredKeysets.from(environment);
-    KeysetPreloading.begin(
-        configured.keysets().values().stream().map(ConfiguredKeysets.Keyset::template).toList(),
-        task -> DaemonThreads.named("latchkey-preload").newThread(task).start());
-    Map<String, KeysetBean> beans = beans(configured, environment);
+    Map<String, KeysetBean> beans = beans(environment);
     if (AotDetector.useGeneratedArtifacts()) {
       requireSameAsBuilt(beans, registry);
     } else {
@@ -48,10 +42,9 @@ public final class KeysetBeanRegistrar
     }
   }
 
-  private static Map<String, KeysetBean> beans(
-      ConfiguredKeysets configured, Environment environment) {
+  private static Map<String, KeysetBean> beans(Environment environment) {
     Map<String, KeysetBean> beans = new LinkedHashMap<>();
-    configured
+    ConfiguredKeysets.from(environment)
         .keysets()
         .forEach(
             (name, keyset) -> {

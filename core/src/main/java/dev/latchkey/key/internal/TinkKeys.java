@@ -50,8 +50,7 @@ public final class TinkKeys {
     Registration.valueOf(family.name()).ensure();
   }
 
-  /** Registers what the keys of one template need. */
-  public static void register(KeysetTemplate template) {
+  private static void register(KeysetTemplate template) {
     if (AES_GCM.matcher(template.name()).matches()) {
       Registration.AES_GCM.ensure();
     } else {
