@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * take the plugin from its local repository or from a mirror, where anyone could have published it.
  * An extension has only the classes of Maven, so this one must use no other module.
  */
-public final class LauncherClassPath extends AbstractMavenLifecycleParticipant {
+final class LauncherClassPath extends AbstractMavenLifecycleParticipant {
 
   private static final String GROUP = "dev.latchkey";
 
