@@ -1,6 +1,8 @@
 package dev.latchkey.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -57,7 +59,7 @@ class SavedFormsTests {
     }
     Files.writeString(project.resolve("logo.png"), "\u0089PNG\r\n\u001a\n\0\0\0\rIHDR", ISO_8859_1);
 
-    JsonNode report = JsonMapper.shared().readTree(Run.in(project, "audit", "--format=JSON").out());
+    JsonNode report = audit();
 
     JsonNode skipped = report.findValue("skipped");
     if (result.equals("findings")) {
@@ -82,6 +84,7 @@ class SavedFormsTests {
     "pom.xml, <a>ä</a>, UTF-8, true",
     "pom.xml, <a>ä</a>, UTF-16LE, true",
     "pom.xml, <?xml version='1.0' encoding='UTF-16'?><a>ä</a>, UTF-16BE, true",
+    "pom.xml, <?xml version='1.0' encoding='UTF-16'?><a>ä</a>, UTF-16LE, true",
     "pom.xml, <?xml version='1.0' encoding='iso-8859-1'?><a>ä</a>, ISO-8859-1, false",
     "pom.xml, <?xml version='1.0' encoding='Cp1252'?><a>€</a>, windows-1252, false",
     "pom.xml, <?xml version='1.0' encoding='GBK'?><a>密码</a>, GBK, false"
@@ -124,6 +127,53 @@ class SavedFormsTests {
     assertThat(Run.in(project, "audit").out())
         .containsPattern(".env:1 .*; committed to Git\\R")
         .containsPattern(".env:2 .*named like a secret\\R");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16LE, false", "UTF-16BE, false", "UTF-32LE, true", "UTF-32BE, true"})
+  void auditNamesAWideTextThatBeginsWithOtherLetters(Charset charset, boolean hasMark)
+      throws IOException {
+    save("notes.txt", "Пароли\npassword=Zk48qLp2", charset, hasMark);
+    save("keys.txt", "Größe: password=Zk48qLp2\r\n", charset, hasMark);
+    Files.write(
+        save("log.txt", "A note in UTF-8\n", UTF_8, false),
+        "password=Zk48qLp2\r\n".getBytes(charset),
+        APPEND);
+    Files.write(
+        save(".DS_Store", "\0\0\0\1Bud1\0\0", UTF_8, false),
+        "application.yml\1".getBytes(charset),
+        APPEND);
+
+    assertThat(audit().findValue("skipped").propertyNames())
+        .containsExactlyInAnyOrder("notes.txt", "keys.txt", "log.txt");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ".env, DB_PASSWORD=<contraseña>, windows-1252, 0",
+    ".env, DB_PASSWORD=[Passwort für Kunden], windows-1252, 0",
+    ".env, DB_PASSWORD=пароль2019, windows-1251, 1",
+    "A.java, 'String password = \"пароль2019\";', windows-1251, 1"
+  })
+  void auditJudgesAnEightBitFileLikeItsTwinInUtf8(
+      String name, String line, Charset charset, int findings) throws IOException {
+    for (Charset each : List.of(UTF_8, charset)) {
+      save(name, line + "\n", each, false);
+
+      assertThat(audit().get("findings")).as(each.name()).hasSize(findings);
+    }
+  }
+
+  @Test
+  void baselineAcceptsANameFromAnEightBitFile() throws IOException {
+    save("a.yml", "büro.password: Zk48qLp2\nlager.password: 7Tq2xWm9\n", ISO_8859_1, false);
+    save(".latchkey-baseline", "a.yml büro.password\n", UTF_8, false);
+
+    assertThat(Run.in(project, "audit").out()).contains("a.yml:2").doesNotContain("a.yml:1");
+  }
+
+  private JsonNode audit() {
+    return JsonMapper.shared().readTree(Run.in(project, "audit", "--format=JSON").out());
   }
 
   private void git(String... arguments) throws Exception {

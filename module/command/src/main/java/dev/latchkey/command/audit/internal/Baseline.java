@@ -106,7 +106,7 @@ public final class Baseline {
 
   /**
    * Older baselines have control characters, byte order marks and secrets in names, and slashes for
-   * backslashes.
+   * backslashes. They spell the names of an 8-bit file in ISO 8859-1.
    */
   private static String comparable(String line) {
     String text =
@@ -114,6 +114,7 @@ public final class Baseline {
                 line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
             .replace('\\', '/');
     int property = text.lastIndexOf(' ') + 1;
-    return text.substring(0, property) + SecretRules.withoutSecrets(text.substring(property));
+    String name = SecretRules.withoutSecrets(text.substring(property));
+    return text.substring(0, property) + name.replaceAll("[\\xA0-\\xFF\uFFFD]+", "?");
   }
 }

@@ -1,5 +1,7 @@
 package dev.latchkey.command.internal.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.latchkey.property.internal.TextFiles;
 import java.io.File;
 import java.io.IOException;
@@ -38,6 +40,10 @@ public record ProjectFiles(
 
   /** How many bytes at the beginning of a file show whether it is a text. */
   private static final int HEAD = 8192;
+
+  /** Eight characters of ASCII in UTF-16 or UTF-32, with which a line begins or ends. */
+  private static final Pattern WIDE_LINE =
+      Pattern.compile("\\n\\x00{1,3}(?:[ -~]\\x00{1,3}){8}|(?:[ -~]\\x00{1,3}){8}[\\r\\n]\\x00");
 
   private static final String WITH_NUL =
       "not UTF-8, since it has NUL bytes (convert it, as with `iconv -f UTF-16LE -t UTF-8`)";
@@ -96,7 +102,7 @@ public record ProjectFiles(
     }
     FileKind kind = FileKind.of(name);
     boolean hasNul = new String(head, TextFile.charset(head, kind)).contains("\0");
-    boolean isBinary = kind == FileKind.OTHER && hasNul && !TextFiles.looksWide(head);
+    boolean isBinary = kind == FileKind.OTHER && hasNul && !hasWideText(head);
     if (kind == FileKind.KEY_STORE || (isBinary && isKeyStore(name, head))) {
       keyStores.put(name, file);
     } else if (isBinary) {
@@ -111,6 +117,11 @@ public record ProjectFiles(
     } else {
       texts.put(name, file);
     }
+  }
+
+  /** A text may begin with other letters than ASCII, or have lines that PowerShell appended. */
+  private static boolean hasWideText(byte[] head) {
+    return TextFiles.looksWide(head) || WIDE_LINE.matcher(new String(head, ISO_8859_1)).find();
   }
 
   private static boolean isKeyStore(String name, byte[] head) {

@@ -10,7 +10,8 @@ final class Examples {
 
   private static final Pattern WHOLE =
       Pattern.compile(
-          "<[\\p{L} _./'-]++\\d{0,3}+[\\p{L} _-]*+>[)\\]}.]*+|\\[[\\p{L} _.-]*+]|\\{[\\p{L} _.-]*+}|\\$[a-z]++_[a-z_]++"
+          "<[\\p{L}\uFFFD _./'-]++\\d{0,3}+[\\p{L}\uFFFD _-]*+>[)\\]}.]*+|\\[[\\p{L}\uFFFD _.-]*+]"
+              + "|\\{[\\p{L}\uFFFD _.-]*+}|\\$[a-z]++_[a-z_]++"
               + "|\\$[a-zA-Z]*(?:[pP]assword|[tT]oken|[sS]ecret)"
               + "|[*xX.?#_ \uFF0A\uFF1F-]++|([a-z])\\1{4,}+|[\"']{2}|[|>][+-]?|~"
               + "|(?i:none|null|nil|n/a|unset|undefined|empty|string|(?:en|dis)abled|required)"
