@@ -11,7 +11,9 @@ import dev.latchkey.command.internal.build.PomXml;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.file.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,6 +172,26 @@ class SavedFormsTests {
     save(".latchkey-baseline", "a.yml büro.password\n", UTF_8, false);
 
     assertThat(Run.in(project, "audit").out()).contains("a.yml:2").doesNotContain("a.yml:1");
+  }
+
+  @Test
+  void refusesASecretWithNulOnStandardInput() throws IOException {
+    save(
+        "application.properties",
+        "spring.application.name=shop\nlatchkey.store.file.directory=%s\nlatchkey.store.file.key=%s\n"
+            .formatted(project.resolve("store"), project.resolve("key"))
+            .replace('\\', '/'),
+        UTF_8,
+        false);
+    InputStream original = System.in;
+    try {
+      System.setIn(new ByteArrayInputStream("Zk48\0qLp2\n".getBytes(UTF_8)));
+
+      assertThat(Run.in(project, "secret", "put", "secret/main", "a", "--store", "file").err())
+          .contains("The standard input is not UTF-8 text: it has NUL bytes");
+    } finally {
+      System.setIn(original);
+    }
   }
 
   private JsonNode audit() {

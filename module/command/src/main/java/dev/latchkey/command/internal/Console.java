@@ -3,6 +3,7 @@ package dev.latchkey.command.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.TextFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Spec;
 /** Where a subcommand prints to, and reads secrets from. */
 @Command
 public final class Console {
+
+  private static final String INPUT = "The standard input";
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
@@ -98,12 +101,12 @@ public final class Console {
           "Nothing is piped to standard input",
           "Put the command that prints the input, and `|`, before this command.");
     }
-    return readInput();
+    return TextFiles.readEntries(standardInput(), INPUT);
   }
 
-  private String readInput() throws IOException {
+  private InputStream standardInput() {
     launcher().noteBeforeInput().ifPresent(this::note);
-    return TextFiles.readEntries(System.in, "The standard input");
+    return System.in;
   }
 
   /** Java has no console if only the input is a terminal. */
@@ -128,7 +131,7 @@ public final class Console {
                 + " redirected",
             "Run the command without `>` and `|`, or pass the secret as standard input.");
       }
-      return readInput();
+      return TextFiles.read(standardInput(), INPUT);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
