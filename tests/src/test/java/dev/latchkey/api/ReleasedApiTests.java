@@ -35,6 +35,10 @@ class ReleasedApiTests {
   private static final Pattern CONSTRUCTORS_OF_STATUS =
       Pattern.compile("\\.(KeysetStatus|SecretStatus|CertificateDescriptor)(\\.\\w+)*#<init>");
 
+  /** Public only because Latchkey calls them from another package. */
+  private static final Pattern FOR_LATCHKEY =
+      Pattern.compile("\\.LatchkeyException#(withDetail|detailOf)\\(");
+
   @Test
   void offersWhatTheLastReleaseOffered() throws Exception {
     if (Boolean.getBoolean("api.record")) {
@@ -52,7 +56,9 @@ class ReleasedApiTests {
   }
 
   private static boolean isApi(String line) {
-    return !OTHER_TYPES.matcher(line).find() && !CONSTRUCTORS_OF_STATUS.matcher(line).find();
+    return !OTHER_TYPES.matcher(line).find()
+        && !CONSTRUCTORS_OF_STATUS.matcher(line).find()
+        && !FOR_LATCHKEY.matcher(line).find();
   }
 
   private static Api read(boolean withForeignMembers) throws Exception {
