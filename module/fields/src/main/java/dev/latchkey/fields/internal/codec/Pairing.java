@@ -3,16 +3,21 @@ package dev.latchkey.fields.internal.codec;
 import static dev.latchkey.fields.internal.codec.Difference.isLoss;
 import static dev.latchkey.fields.internal.codec.Difference.worse;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -25,6 +30,8 @@ import tools.jackson.databind.ObjectMapper;
 final class Pairing {
 
   private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Difference> comparison;
+
+  private final Map<Class<?>, List<Field>> plainFields = new HashMap<>();
 
   private List<Single> saved = new ArrayList<>();
   private Collection<?> read;
@@ -45,7 +52,12 @@ final class Pairing {
 
   /** Pairs the elements that are equal, and the entries whose keys are. */
   void byEquals() {
-    by(each -> each instanceof Map.Entry<?, ?> entry ? entry.getKey() : each);
+    by(Pairing::keyOf, Integer.MAX_VALUE);
+  }
+
+  /** Pairs the elements whose texts and numbers tell them from all others. That is quick. */
+  void byFields() {
+    by(each -> hashOfFields(keyOf(each)), 1);
   }
 
   /** Pairs the elements that have about the same JSON. */
@@ -61,7 +73,8 @@ final class Pairing {
           } catch (JacksonException ex) {
             return null; // only the object that contains it knows how to write it
           }
-        });
+        },
+        Integer.MAX_VALUE);
   }
 
   boolean isDone() {
@@ -79,7 +92,10 @@ final class Pairing {
     return worst;
   }
 
-  private void by(Function<@Nullable Object, @Nullable Object> key) {
+  private void by(Function<@Nullable Object, @Nullable Object> key, int mostCandidates) {
+    if (isDone()) {
+      return;
+    }
     Map<@Nullable Object, List<@Nullable Object>> groups = new LinkedHashMap<>();
     for (Object each : read) {
       groups.computeIfAbsent(key.apply(each), it -> new ArrayList<>(1)).add(each);
@@ -87,7 +103,7 @@ final class Pairing {
     List<Single> singles = new ArrayList<>();
     for (Single each : saved) {
       List<@Nullable Object> candidates = groups.get(key.apply(each.element));
-      if (candidates == null || candidates.isEmpty()) {
+      if (candidates == null || candidates.isEmpty() || candidates.size() > mostCandidates) {
         singles.add(each);
       } else {
         Difference difference = pair(each.element, candidates);
@@ -118,6 +134,31 @@ final class Pairing {
       worst = worse(worst, least);
     }
     return least;
+  }
+
+  private static @Nullable Object keyOf(@Nullable Object element) {
+    return element instanceof Map.Entry<?, ?> entry ? entry.getKey() : element;
+  }
+
+  private long hashOfFields(@Nullable Object element) {
+    if (element == null) {
+      return 0;
+    }
+    long hash = 0;
+    for (Field field : plainFields.computeIfAbsent(element.getClass(), Pairing::plainFieldsOf)) {
+      hash = mix(hash + Objects.hashCode(ReflectionUtils.getField(field, element)));
+    }
+    return hash;
+  }
+
+  private static List<Field> plainFieldsOf(Class<?> type) {
+    return JsonField.of(type)
+        .map(JsonField::field)
+        .filter(
+            each ->
+                each.getType() == String.class || ClassUtils.isPrimitiveOrWrapper(each.getType()))
+        .filter(Field::trySetAccessible)
+        .toList();
   }
 
   /** Ignores order, since an array may be a set, and what a setter may change in a text. */

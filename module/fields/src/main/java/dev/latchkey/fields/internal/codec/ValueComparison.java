@@ -188,6 +188,7 @@ final class ValueComparison {
     if (saved instanceof Set) { // the hash code of a list's element may never end
       pairing.byEquals();
     }
+    pairing.byFields();
     if (saved.size() > 1
         && !pairing.isDone()
         && (current == null || !current.hidesPartsOfContent())) {
