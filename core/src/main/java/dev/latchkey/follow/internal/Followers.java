@@ -5,15 +5,15 @@ import dev.latchkey.internal.WakingTimer;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows any number of subjects on one pool of daemon threads. The pool grows to one thread per
- * subject at most, so a slow store or a slow step never delays another subject. Threads end while
- * there is nothing to do.
+ * Follows any number of subjects on one pool of daemon threads. A step gets a new thread if all
+ * others are busy, so a slow store or a slow step never delays another subject. Each subject takes
+ * one step at a time. Threads end while there is nothing to do.
  */
 public final class Followers implements AutoCloseable {
 
@@ -21,7 +21,6 @@ public final class Followers implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
   private final ThreadPoolExecutor workers;
   private final CompletableFuture<Boolean> inUse = new CompletableFuture<>();
-  private int subjects;
 
   /** Starts no thread until the first step is due. */
   public Followers(Clock clock) {
@@ -30,20 +29,18 @@ public final class Followers implements AutoCloseable {
     this.timer.setRemoveOnCancelPolicy(true);
     this.workers =
         new ThreadPoolExecutor(
-            1,
-            1,
+            0,
+            Integer.MAX_VALUE,
             10,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
+            new SynchronousQueue<>(),
             DaemonThreads.named("latchkey-follow"));
-    this.workers.allowCoreThreadTimeOut(true);
   }
 
   /** Adds a subject. Its first step is due when {@link Following#start(Duration)} says so. */
   public Following follow(Followed subject) {
-    resize(1);
     inUse.complete(true);
-    return new Following(subject, new WakingTimer(timer, clock), workers, clock, () -> resize(-1));
+    return new Following(subject, new WakingTimer(timer, clock), workers, clock);
   }
 
   /** Runs a task when the first subject is added, or now if there has been one. */
@@ -54,18 +51,6 @@ public final class Followers implements AutoCloseable {
   /** Runs short tasks for the subjects on the same threads. */
   public Executor executor() {
     return workers;
-  }
-
-  private synchronized void resize(int difference) {
-    subjects += difference;
-    int threads = Math.max(1, subjects);
-    if (difference > 0) {
-      workers.setMaximumPoolSize(threads);
-      workers.setCorePoolSize(threads);
-    } else {
-      workers.setCorePoolSize(threads);
-      workers.setMaximumPoolSize(threads);
-    }
   }
 
   /** Takes no further step, and interrupts those that are running. */

@@ -41,7 +41,6 @@ public final class Following {
   private final WakingTimer timer;
   private final Executor workers;
   private final Clock clock;
-  private final Runnable onStop;
   private final Pacing unexpectedFailures = new Pacing(new SecureRandom());
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private boolean running;
@@ -50,12 +49,11 @@ public final class Following {
   private @Nullable CompletableFuture<@Nullable Void> asked;
   private @Nullable Instant quietUntil;
 
-  Following(Followed subject, WakingTimer timer, Executor workers, Clock clock, Runnable onStop) {
+  Following(Followed subject, WakingTimer timer, Executor workers, Clock clock) {
     this.subject = subject;
     this.timer = timer;
     this.workers = workers;
     this.clock = clock;
-    this.onStop = onStop;
   }
 
   /**
@@ -176,7 +174,6 @@ public final class Following {
           } catch (Throwable ex) {
             failed(ex);
           }
-          onStop.run();
           done.complete(null);
         });
     return done;

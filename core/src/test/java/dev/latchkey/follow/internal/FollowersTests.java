@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,16 @@ class FollowersTests {
     following.start(Duration.ZERO);
 
     await().until(() -> steps.get() == 3);
+  }
+
+  @Test
+  void startsNoThreadForEachSubjectWhileOthersAreIdle() {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    List<Following> all = Stream.generate(() -> follow(Step::last)).limit(200).toList();
+
+    all.forEach(each -> each.stop(() -> threads.add(Thread.currentThread())).join());
+
+    assertThat(threads).hasSizeBetween(1, 50);
   }
 
   @Test
