@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,6 +39,7 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.health.RefreshScopeHealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -224,6 +226,36 @@ final class AmongOtherBeansTests {
       awaitThat(() -> !isStuck(context, "dir@bank"));
       assertThat(text(context, "client")).isEqualTo("key-3");
       assertThat(properties.getPort()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void appliesPathsThatChangeTogetherInOneStepUnlessOneIsRejected() {
+    try (ConfigurableApplicationContext context =
+        run(Scoped.class, "--latchkey.refresh.interval=1h")) {
+      ContextRefresher refresher = context.getBean(ContextRefresher.class);
+      List<Set<String>> steps = new CopyOnWriteArrayList<>();
+      context.addApplicationListener(
+          event -> {
+            if (event instanceof EnvironmentChangeEvent change) {
+              steps.add(change.getKeys());
+            }
+          });
+
+      bank.write(Map.of("key", "key-2", "port", "1"));
+      partners.write(Map.of("keys.alice", "a-2"));
+      refresher.refresh();
+
+      assertThat(steps.get(0)).contains("bank.key", "partners.keys.alice");
+
+      bank.write(Map.of("key", "key-3", "port", "canary"));
+      partners.write(Map.of("keys.alice", "a-3"));
+      refresher.refresh();
+
+      assertThat(context.getBean(Partners.class).getKeys()).containsEntry("alice", "a-3");
+      assertThat(context.getBean("bank", Bank.class).getKey()).isEqualTo("key-2");
+      assertThat(isStuck(context, "dir@bank")).isTrue();
+      assertThat(isStuck(context, "dir@partners")).isFalse();
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -40,6 +41,9 @@ final class FollowedReferences {
    * asks.
    */
   private volatile Set<SecretReference> ofFixed = Set.of();
+
+  /** The references of properties during {@link #searchingOnce}. */
+  private volatile @Nullable Set<SecretReference> ofProperties;
 
   FollowedReferences(RawProperties properties) {
     this.properties = properties;
@@ -86,7 +90,18 @@ final class FollowedReferences {
 
   /** Returns the fields that a placeholder names, and that a new version therefore must have. */
   Stream<SecretReference> needed() {
-    return Stream.concat(properties().keySet().stream(), named.stream());
+    Set<SecretReference> known = ofProperties;
+    return Stream.concat((known != null ? known : properties().keySet()).stream(), named.stream());
+  }
+
+  /** Runs a task that asks for the {@link #needed} fields of many paths, and searches once. */
+  void searchingOnce(Runnable task) {
+    ofProperties = properties().keySet();
+    try {
+      task.run();
+    } finally {
+      ofProperties = null;
+    }
   }
 
   boolean contain(SecretReference reference) {

@@ -6,6 +6,7 @@ import dev.latchkey.env.internal.follow.RefreshFailure;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.secret.SecretReference;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the new versions of paths, each on its own. If a bean does not accept a version, its path
- * keeps the version that is in use. One thread at a time may apply versions.
+ * Applies the new versions of paths together, or else each on its own. If a bean does not accept a
+ * version, its path keeps the version that is in use. One thread at a time may apply versions.
  */
 final class PathChanges {
 
@@ -47,18 +48,18 @@ final class PathChanges {
     rejected.keySet().retainAll(newest.keySet());
     Set<String> keys = new TreeSet<>();
     Map<SecretReference, LookupVersion> remaining = new HashMap<>(newest);
-    newest.forEach(
-        (path, version) -> {
-          Rejection earlier = rejected.get(path);
-          if (earlier == null || earlier.version().value() != version.value() || triesAgain) {
-            try {
-              keys.addAll(apply(Map.of(path, version)));
-              remaining.remove(path);
-            } catch (RefreshFailure failure) {
-              rejected.put(path, new Rejection(version, failure));
-            }
+    for (Map<SecretReference, LookupVersion> attempt : attempts(newest, triesAgain)) {
+      if (remaining.keySet().containsAll(attempt.keySet())) {
+        try {
+          keys.addAll(apply(attempt));
+          remaining.keySet().removeAll(attempt.keySet());
+        } catch (RefreshFailure failure) {
+          if (attempt.size() == 1) {
+            attempt.forEach((path, version) -> rejected.put(path, new Rejection(version, failure)));
           }
-        });
+        }
+      }
+    }
     if (!remaining.isEmpty() && newest.size() > 1) {
       try {
         keys.addAll(apply(remaining)); // they may only be valid with the changes of other paths
@@ -67,6 +68,25 @@ final class PathChanges {
       }
     }
     return keys;
+  }
+
+  /** Each attempt binds the affected beans, which is why the first has all due versions. */
+  private List<Map<SecretReference, LookupVersion>> attempts(
+      Map<SecretReference, LookupVersion> newest, boolean triesAgain) {
+    Map<SecretReference, LookupVersion> due = new HashMap<>();
+    List<Map<SecretReference, LookupVersion>> attempts = new ArrayList<>();
+    newest.forEach(
+        (path, version) -> {
+          Rejection earlier = rejected.get(path);
+          if (earlier == null || earlier.version().value() != version.value() || triesAgain) {
+            due.put(path, version);
+            attempts.add(Map.of(path, version));
+          }
+        });
+    if (due.size() > 1) {
+      attempts.add(0, due);
+    }
+    return attempts;
   }
 
   private Set<String> apply(Map<SecretReference, LookupVersion> versions) {
