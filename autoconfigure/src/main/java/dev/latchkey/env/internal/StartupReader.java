@@ -11,12 +11,13 @@ import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ final class StartupReader {
 
   private final Imports imports = new Imports();
 
-  private final Set<SecretReference> resolved = new CopyOnWriteArraySet<>();
+  private final Set<SecretReference> resolved = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private volatile ConfigurableEnvironment environment;
 

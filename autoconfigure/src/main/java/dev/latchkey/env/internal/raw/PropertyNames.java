@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal.raw;
 
+import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -7,11 +8,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -33,6 +37,8 @@ final class PropertyNames {
   private final List<Outline> outline;
   private final List<List<String>> names = new ArrayList<>();
   private final List<Entry> selected = new ArrayList<>();
+  private final Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> parents =
+      new ConcurrentHashMap<>();
   private final RawProperties properties;
   private final Supplier<NavigableMap<String, List<RelaxedEntry>>> byPlainName =
       SingletonSupplier.of(this::index);
@@ -78,8 +84,12 @@ final class PropertyNames {
     return position == outline.size();
   }
 
-  /** Returns whether each source still has the same names, which takes listing them. */
-  boolean areUnchanged() {
+  /**
+   * Returns whether each source still has the same names, which takes listing them. A source that
+   * cannot list its names is asked again.
+   */
+  boolean check() {
+    parents.clear();
     return IntStream.range(0, outline.size())
         .allMatch(i -> names.get(i).equals(namesOf(JasyptWrappers.unwrap(outline.get(i).source))));
   }
@@ -91,6 +101,25 @@ final class PropertyNames {
 
   List<Entry> selected() {
     return selected;
+  }
+
+  /** Returns the property that takes effect, with its current value. */
+  @Nullable ConfigurationProperty find(ConfigurationPropertyName name) {
+    return EffectiveProperty.find(name, properties.relaxed()).orElse(null);
+  }
+
+  /** Returns the parents of a name that are properties themselves. */
+  List<ConfigurationPropertyName> parentsOf(ConfigurationPropertyName name) {
+    ConfigurationPropertyName parent = name.getParent();
+    List<ConfigurationPropertyName> found = parents.get(parent);
+    if (found == null) { // outside the map's lock, since an import may have to be read
+      found =
+          Stream.iterate(parent, each -> !each.isEmpty(), ConfigurationPropertyName::getParent)
+              .filter(each -> find(each) != null)
+              .toList();
+      parents.put(parent, found);
+    }
+    return found;
   }
 
   /**

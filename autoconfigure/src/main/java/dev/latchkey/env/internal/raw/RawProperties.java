@@ -99,15 +99,20 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     this.fixed = fixed;
   }
 
-  /**
-   * Returns properties that read the names of the sources once, and their values each time. For
-   * each name that a mutable source lacks, Spring Boot would list all its names again.
-   */
+  /** Returns properties that read the names of the sources once, and their values each time. */
   static RawProperties withCurrentNames(ConfigurableEnvironment environment) {
+    return new RawProperties(environment, new RawProperties(environment).indexed());
+  }
+
+  /**
+   * Returns the sources for a search of many names. For each name that a mutable source lacks,
+   * Spring Boot would otherwise list all its names again.
+   */
+  List<ConfigurationPropertySource> indexed() {
     List<ConfigurationPropertySource> sources = new ArrayList<>();
-    ConfigurationPropertySources.from(new RawProperties(environment)).forEach(sources::add);
+    ConfigurationPropertySources.from(this).forEach(sources::add);
     ConfigurationPropertyCaching.get(sources).enable();
-    return new RawProperties(environment, sources);
+    return sources;
   }
 
   @Override

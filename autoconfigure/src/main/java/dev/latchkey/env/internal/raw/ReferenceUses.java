@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.PropertySourceOrigin;
@@ -52,7 +51,7 @@ public final class ReferenceUses {
   public static ReferenceUses in(RawProperties properties) {
     List<ConfigurationProperty> effective = new ArrayList<>();
     List<ConfigurationPropertySource> above = new ArrayList<>();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.from(properties)) {
+    for (ConfigurationPropertySource source : properties.indexed()) {
       if (source instanceof IterableConfigurationPropertySource names && mayRefer(source)) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property = source.getConfigurationProperty(name);

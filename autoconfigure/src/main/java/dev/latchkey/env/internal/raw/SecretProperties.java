@@ -2,10 +2,8 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.text.SecretTexts;
-import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -30,8 +28,6 @@ public final class SecretProperties {
 
   private static final Pattern OF_IMPORTED_KEY =
       Pattern.compile("latchkeykeysets\\w*import(password|sampletoken)");
-
-  private static final Pattern PUNCTUATION = Pattern.compile("[^A-Za-z0-9]+");
 
   private static final List<String> CREDENTIALS =
       List.of(
@@ -88,7 +84,7 @@ public final class SecretProperties {
   /** Notices every change to the names of a source, also one that keeps their number. */
   public void checkNames() {
     PropertyNames names = known;
-    if (names != null && !names.areUnchanged()) {
+    if (names != null && !names.check()) {
       known = null;
     }
   }
@@ -130,13 +126,8 @@ public final class SecretProperties {
   }
 
   private static boolean isSecret(PropertyNames names, ConfigurationPropertyName name) {
-    for (ConfigurationPropertyName each = name; !each.isEmpty(); each = each.getParent()) {
-      if (isSecret(
-          names, EffectiveProperty.find(each, names.properties().relaxed()).orElse(null))) {
-        return true;
-      }
-    }
-    return false;
+    return isSecret(names, names.find(name))
+        || names.parentsOf(name).stream().anyMatch(each -> isSecret(names, names.find(each)));
   }
 
   private static boolean isSecret(PropertyNames names, @Nullable ConfigurationProperty property) {
@@ -193,6 +184,13 @@ public final class SecretProperties {
 
   /** Returns the form that all spellings of a name have in common. */
   private static String bare(String name) {
-    return PUNCTUATION.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+    StringBuilder bare = new StringBuilder(name.length());
+    for (int i = 0; i < name.length(); i++) {
+      char each = name.charAt(i);
+      if (each < 128 && Character.isLetterOrDigit(each)) {
+        bare.append(Character.toLowerCase(each));
+      }
+    }
+    return bare.toString();
   }
 }

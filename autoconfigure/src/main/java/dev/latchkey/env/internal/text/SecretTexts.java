@@ -40,6 +40,7 @@ public final class SecretTexts {
   private final Map<String, Set<String>> names = new ConcurrentHashMap<>();
 
   private final Set<String> all = names.keySet();
+  private final TextSearch search = new TextSearch();
   private final Function<String, List<String>> properties;
   private final ThreadLocal<@Nullable WeakReference<Object>> derived = new ThreadLocal<>();
   private final CompletableFuture<Boolean> inUse = new CompletableFuture<>();
@@ -120,6 +121,7 @@ public final class SecretTexts {
   public void forget(String secret) {
     for (String each : List.of(secret, secret.trim())) {
       all.remove(each);
+      search.remove(each);
       openers.remove(each);
     }
   }
@@ -129,6 +131,7 @@ public final class SecretTexts {
       return;
     }
     names.computeIfAbsent(secret, key -> ConcurrentHashMap.newKeySet()).add(name);
+    search.add(secret);
     if (secret.length() >= SHORTEST_EXPRESSION
         && (secret.contains("#{") || secret.startsWith("{") || secret.endsWith("#"))) {
       openers.add(secret);
@@ -178,13 +181,12 @@ public final class SecretTexts {
   public boolean mayHaveFormed(String name) {
     String original = current.get().original;
     return (original == null || !original.contains(name))
-        && all.stream()
-            .anyMatch(secret -> secret.length() >= SHORTEST_DISTINCT && name.contains(secret));
+        && search.findsIn(name, secret -> secret.length() >= SHORTEST_DISTINCT);
   }
 
   /** Returns whether a text is or contains a secret, however short. */
   public boolean mayBeIn(String text) {
-    return all.stream().anyMatch(text::contains);
+    return search.findsIn(text, secret -> true);
   }
 
   /**
@@ -192,8 +194,8 @@ public final class SecretTexts {
    * coincidence.
    */
   public boolean areIn(String text) {
-    return all.stream()
-        .anyMatch(secret -> secret.length() >= SHORTEST_DISTINCT && shows(text, secret));
+    return search.findsIn(
+        text, secret -> secret.length() >= SHORTEST_DISTINCT && shows(text, secret));
   }
 
   /** Returns whether a text is a secret, or contains one that is too long for a coincidence. */
