@@ -51,8 +51,7 @@ public final class SecretSources {
 
   private static Set<String> withOwn(Collection<String> registered) {
     Set<String> names = new TreeSet<>(registered);
-    names.add(SecretReference.VAULT);
-    names.addAll(Modules.prefixes());
+    names.addAll(SecretReference.BUILT_IN_PREFIXES);
     return names;
   }
 

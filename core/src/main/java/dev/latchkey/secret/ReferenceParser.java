@@ -28,7 +28,7 @@ final class ReferenceParser {
   private static final Pattern PREFIX = Pattern.compile("([a-z][a-z0-9-]*)@");
 
   private static final Pattern NEARLY_PREFIX =
-      Pattern.compile("(?i)(" + SecretReference.BUILT_IN_PREFIXES + ")[:@]");
+      Pattern.compile("(?i)(" + String.join("|", SecretReference.BUILT_IN_PREFIXES) + ")[:@]");
 
   /** The name of a secret is followed by six random characters. */
   private static final Pattern ARN =

@@ -2,6 +2,7 @@ package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.PercentEncoding;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +39,13 @@ public record SecretReference(
   /** The prefix of references to Vault, and to the store that replaces it in development. */
   public static final String VAULT = "vault";
 
-  /** The prefixes of Latchkey's own sources, as alternatives of a regular expression. */
-  public static final String BUILT_IN_PREFIXES = VAULT + "|dir|aws|ssm";
+  /** The prefixes of Latchkey's own sources, whether or not their modules are present. */
+  public static final List<String> BUILT_IN_PREFIXES = List.of(VAULT, "dir", "aws", "ssm");
 
   /** A reference that begins with one of Latchkey's own prefixes need not be complete. */
   private static final Pattern START =
-      Pattern.compile("(?:" + BUILT_IN_PREFIXES + ")@|[a-z][a-z0-9-]*@[^#:\\s]*#");
+      Pattern.compile(
+          "(?:" + String.join("|", BUILT_IN_PREFIXES) + ")@|[a-z][a-z0-9-]*@[^#:\\s]*#");
 
   /** The fewest characters that {@code ?generate} accepts: 71 bits of randomness. */
   public static final int MIN_GENERATED_LENGTH = 12;

@@ -2,7 +2,6 @@ package dev.latchkey.property.internal;
 
 import static java.util.Map.entry;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,13 +47,5 @@ public final class Modules {
    */
   public static Optional<String> of(String name) {
     return Optional.ofNullable(ARTIFACTS.get(name)).map("dev.latchkey:"::concat);
-  }
-
-  /** The prefixes of references that modules answer, without the {@code @}. */
-  public static List<String> prefixes() {
-    return ARTIFACTS.keySet().stream()
-        .filter(name -> name.endsWith("@"))
-        .map(name -> name.replace("@", ""))
-        .toList();
   }
 }

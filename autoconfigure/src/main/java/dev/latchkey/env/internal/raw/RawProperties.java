@@ -62,10 +62,10 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
               + "|(?i:vault|latchkey):/[\\w./!%-]*"
               + "|(?:optional:)?(?:vault|latchkey):"
               + "(?:\\w[\\w.!%-]*/|(?:"
-              + SecretReference.BUILT_IN_PREFIXES
+              + String.join("|", SecretReference.BUILT_IN_PREFIXES)
               + ")@)[\\w./!%-]*(?:\\?[^:]*)?"
               + "|(?i:(?!vault)(?:"
-              + SecretReference.BUILT_IN_PREFIXES
+              + String.join("|", SecretReference.BUILT_IN_PREFIXES)
               + "))[:@][\\w./!%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.!%-]+)(?::.*)?");
 
   private static final String VAULT_LOGIN =

@@ -12,7 +12,8 @@ public final class NearReferences {
 
   public static final String OF_CONFIG_SERVER = "{vault}:";
 
-  private static final String PREFIX = "(?:" + SecretReference.BUILT_IN_PREFIXES + ")@";
+  private static final String PREFIX =
+      "(?:" + String.join("|", SecretReference.BUILT_IN_PREFIXES) + ")@";
 
   /** An email address has no slash. */
   private static final String PATH = PREFIX + "[\\w.!%-]+(?:/[\\w.!%-]++)++(?:\\?\\w+=[\\w-]*)?";

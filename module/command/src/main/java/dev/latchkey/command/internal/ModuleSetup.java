@@ -5,7 +5,6 @@ import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;
@@ -30,8 +29,8 @@ public final class ModuleSetup {
 
   private static final Pattern USE =
       Pattern.compile(
-          "(?m)^latchkey[.:]|^[^#\\n]*\\$\\{(?:%s|%s)@"
-              .formatted(SecretReference.VAULT, String.join("|", Modules.prefixes())));
+          "(?m)^latchkey[.:]|^[^#\\n]*\\$\\{(?:%s)@"
+              .formatted(String.join("|", SecretReference.BUILT_IN_PREFIXES)));
 
   @Mixin private final Project project = new Project();
 

@@ -1,10 +1,8 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
@@ -35,7 +33,7 @@ final class ServerImports implements ConfigDataLocationResolver<ConfigDataResour
   /** One of Latchkey's references without {@code latchkey:} is a mistake. */
   private static boolean isForeign(String location) {
     return SERVER.matcher(location).matches()
-        && Stream.concat(Stream.of(SecretReference.VAULT), Modules.prefixes().stream())
+        && SecretReference.BUILT_IN_PREFIXES.stream()
             .noneMatch(each -> location.startsWith(each + "@"));
   }
 

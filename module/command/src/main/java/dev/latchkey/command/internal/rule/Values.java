@@ -11,7 +11,9 @@ final class Values {
       Pattern.compile(
           "(?s)\\$\\$?[A-Z][A-Z_]*+(?:\\d{1,2}(?:_[A-Z_]++)?)?|\\$\\(.*\\)|\\(\\([\\w./:-]++\\)\\)"
               + "|@[\\w.-]++@|%[A-Za-z_][A-Za-z_.]*+%|__[A-Z_]++__|<%.*%>|@Microsoft\\.KeyVault\\(.*"
-              + ("|(?:" + SecretReference.BUILT_IN_PREFIXES + "|sm)@[\\w.-]++[/#].*")
+              + ("|(?:"
+                  + String.join("|", SecretReference.BUILT_IN_PREFIXES)
+                  + "|sm)@[\\w.-]++[/#].*")
               + "|(?:classpath\\*?|file|configtree|optional|arn|env|ref\\+\\w++):\\S++|(?:sm|op)://.*");
 
   /**
