@@ -49,7 +49,7 @@ final class PropertyNames {
   /** A property as Spring Boot binds it. */
   record RelaxedEntry(ConfigurationPropertySource source, ConfigurationPropertyName name) {}
 
-  /** What a source tells about its names without listing them. */
+  /** What a source shows about its names without listing them. */
   private record Outline(PropertySource<?> source, int size) {
 
     @SuppressWarnings("ReferenceEquality") // a source equals its replacement
