@@ -55,7 +55,7 @@ final class Pairing {
     by(Pairing::keyOf, Integer.MAX_VALUE);
   }
 
-  /** Pairs the elements whose texts and numbers tell them from all others. That is quick. */
+  /** Pairs the elements whose texts and numbers differ from all others. That is quick. */
   void byFields() {
     by(each -> hashOfFields(keyOf(each)), 1);
   }
