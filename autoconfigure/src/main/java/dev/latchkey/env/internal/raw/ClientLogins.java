@@ -119,10 +119,21 @@ final class ClientLogins {
 
   private Optional<String> ofSender(String property) {
     Matcher login = OF_SENDER.matcher(property);
-    return login.matches() && layers.property(login.group(1) + ".host").isPresent()
-        ? RotatingPools.beanNamedLike(login.group(1), named(SENDERS), SENDER_WORD)
-            .map(SENDERS::concat)
-        : Optional.empty();
+    if (!login.matches()) {
+      return Optional.empty();
+    }
+    return RotatingPools.beanNamedLike(login.group(1), named(SENDERS), SENDER_WORD)
+        .filter(bean -> RotatingPools.isOnly(login.group(1), hostsNamedLike(bean)))
+        .map(SENDERS::concat);
+  }
+
+  /** A client of SFTP or IMAP can have the same word in its prefix. */
+  private Stream<String> hostsNamedLike(String sender) {
+    List<String> prefixes = new ArrayList<>();
+    layers.forEachConfigured((name, text) -> prefixes.add(name.replaceFirst("\\.[^.]*$", "")));
+    return prefixes.stream()
+        .filter(it -> RotatingPools.beanNamedLike(it, List.of(sender), SENDER_WORD).isPresent())
+        .filter(it -> layers.property(it + ".host").isPresent());
   }
 
   /** Returns the names of the pools that have a secret, with an empty one for the primary pool. */

@@ -56,25 +56,45 @@ final class RotatingPools {
       return Optional.empty();
     }
     String prefix = login.group(1);
-    boolean mayBePool =
-        isJdbc(prefix)
-            || layers
-                .property(prefix + ".url")
-                .filter(it -> !it.text().contains("://"))
-                .isPresent();
-    return beanNamedLike(prefix, beans, GENERAL_WORD)
-        .filter(bean -> mayBePool)
-        .or(() -> Optional.of("").filter(primary -> unnamed().toList().equals(List.of(prefix))));
+    Optional<String> named = beanNamedLike(prefix, beans, GENERAL_WORD);
+    return named.isPresent()
+        ? named.filter(bean -> isOnly(prefix, poolsNamedLike(bean)))
+        : Optional.of("").filter(primary -> isOnly(prefix, unnamed()) && hasNoRival(prefix));
+  }
+
+  /** A client of HTTP can have the same word in its prefix, and a variable for its URL. */
+  private Stream<String> poolsNamedLike(String bean) {
+    List<String> alike =
+        possiblePools()
+            .filter(prefix -> beanNamedLike(prefix, List.of(bean), GENERAL_WORD).isPresent())
+            .toList();
+    return alike.stream().anyMatch(this::isJdbc)
+        ? alike.stream().filter(this::isJdbc)
+        : alike.stream();
+  }
+
+  private boolean hasNoRival(String pool) {
+    return possiblePools()
+        .filter(prefix -> !uniform(prefix).equals(uniform(pool)))
+        .noneMatch(this::mayBePrimary);
+  }
+
+  /** Returns whether a prefix is the only one, in any spelling. */
+  static boolean isOnly(String prefix, Stream<String> prefixes) {
+    return prefixes.map(UnusedLogins::uniform).distinct().toList().equals(List.of(uniform(prefix)));
   }
 
   /** Returns whether a pool without a password may be the primary pool, and not Spring Boot's. */
   boolean mayHaveAnotherPrimary() {
-    return unnamed()
-        .filter(prefix -> !prefix.startsWith("spring.") || prefix.startsWith("spring.datasource."))
-        .anyMatch(
-            prefix ->
-                Stream.of("", ".hikari", ".configuration")
-                    .noneMatch(group -> has(prefix + group + ".password")));
+    return pools().anyMatch(this::mayBePrimary);
+  }
+
+  private boolean mayBePrimary(String prefix) {
+    return !isNamedLikeABean(prefix)
+        && (!prefix.startsWith("spring.") || prefix.startsWith("spring.datasource."))
+        && Stream.of("", ".hikari", ".configuration")
+            .flatMap(group -> layers.property(prefix + group + ".password").stream())
+            .allMatch(password -> password.text().isBlank());
   }
 
   private Stream<String> unnamed() {
@@ -101,15 +121,34 @@ final class RotatingPools {
   }
 
   private Stream<String> pools() {
-    Set<String> prefixes = new HashSet<>(Set.of("spring.datasource"));
-    layers.forEachConfigured(
-        (name, text) -> {
-          Matcher setting = SETTING.matcher(name);
-          if (setting.matches()) {
-            prefixes.add(setting.group(1));
-          }
-        });
-    return prefixes.stream().filter(this::isJdbc);
+    return prefixes(Stream.empty()).filter(this::isJdbc);
+  }
+
+  /** Also returns the pools that only variables configure, and those whose URL is unknown. */
+  private Stream<String> possiblePools() {
+    Stream<String> unmentioned =
+        layers.names().stream()
+            .filter(name -> name.endsWith("url"))
+            .filter(
+                name -> layers.property(name).map(layers::mentioning).orElse(Set.of()).isEmpty());
+    return prefixes(unmentioned)
+        .filter(
+            prefix ->
+                isJdbc(prefix)
+                    || layers
+                        .property(prefix + ".url")
+                        .filter(url -> url.text().startsWith("${") && !url.text().contains("://"))
+                        .isPresent());
+  }
+
+  private Stream<String> prefixes(Stream<String> furtherNames) {
+    Set<String> names = new HashSet<>(Set.of("spring.datasource.url"));
+    layers.forEachConfigured((name, text) -> names.add(name));
+    return Stream.concat(names.stream(), furtherNames)
+        .map(SETTING::matcher)
+        .filter(Matcher::matches)
+        .map(setting -> setting.group(1))
+        .distinct();
   }
 
   private boolean isJdbc(String prefix) {
@@ -117,8 +156,15 @@ final class RotatingPools {
         || has(prefix + ".hikari.jdbc-url")
         || layers
             .property(prefix + ".url")
-            .filter(url -> url.text().contains("jdbc:") || uniform(prefix).contains("datasource"))
+            .filter(url -> namesJdbc(url.text()) || uniform(prefix).contains("datasource"))
             .isPresent();
+  }
+
+  private boolean namesJdbc(String url) {
+    return url.contains("jdbc:")
+        || PropertyLayers.placeholdersIn(url)
+            .flatMap(name -> layers.placeholder(name).stream())
+            .anyMatch(variable -> variable.text().startsWith("jdbc:"));
   }
 
   private boolean has(String property) {

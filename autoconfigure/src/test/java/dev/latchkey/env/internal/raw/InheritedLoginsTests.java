@@ -40,6 +40,10 @@ class InheritedLoginsTests {
           '' | latchkey.datasources.dataSource.secret=s | spring.datasource.password=REF
           '' | latchkey.datasources.emailDataSource.secret=s | a.email.password=REF;a.email.url=${URL}
           '' | latchkey.datasources.readOnlyPool.secret=s | spring.datasource.read-only.hikari.password=REF;spring.datasource.read-only.url=jdbc:a
+          DB_URL=jdbc:a | POOL | a.myOrders.password=REF;a.myOrders.url=${DB_URL};a.web.url=https://a
+          REPORTS_URL=jdbc:a | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=${REPORTS_URL}
+          '' | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=jdbc:a;api.reports.url=${URL}
+          '' | POOL | spring.datasource.password=REF;a.payments.url=${URL}
           '' | latchkey.r2dbc.secret=s | spring.r2dbc.password=REF;spring.liquibase.password=${spring.r2dbc.password};spring.liquibase.url=jdbc:a
           '' | latchkey.mongodb.secret=s | spring.mongodb.password=REF
           '' | latchkey.redis.secret=s | spring.data.redis.password=REF
@@ -85,6 +89,13 @@ class InheritedLoginsTests {
           '' | POOL | spring.datasource.url=jdbc:a;spring.datasource.password=REF;a.primary.url=jdbc:b
           '' | latchkey.datasources.reports.secret=s | spring.datasource.url=jdbc:a;spring.datasource.password=REF
           '' | latchkey.datasources.reports.secret=s | a.reports.url=https://a;a.reports.password=REF
+          '' | latchkey.datasources.reports.secret=s | a.reports.url=jdbc:a;api.reports.url=${URL};api.reports.password=REF
+          '' | latchkey.datasources.reports.secret=s | a.reports.url=jdbc:a;old.reports.url=jdbc:b;old.reports.password=REF
+          '' | POOL | a.orders.url=${URL};a.old.url=jdbc:b;a.old.password=REF
+          A_ORDERS_JDBCURL=jdbc:a | POOL | a.old.url=jdbc:b;a.old.password=REF
+          URL=jdbc:b | POOL | spring.datasource.url=jdbc:a;spring.datasource.password=REF;a.primary.url=${URL}
+          '' | POOL;a.primary.password= | spring.datasource.url=jdbc:a;spring.datasource.password=REF;a.primary.url=jdbc:b;a.primary.password=x
+          '' | latchkey.mail.senders.newsMailSender.secret=s | a.news.mail.host=x;sftp.news.host=y;sftp.news.password=REF
           '' | latchkey.redis.secret=s | spring.data.redis.sentinel.password=REF
           '' | latchkey.rabbitmq.secret=s | spring.rabbitmq.password=REF;spring.rabbitmq.stream.host=a
           '' | latchkey.kafka.secret=s | spring.kafka.streams.properties.sasl.jaas.config=REF
