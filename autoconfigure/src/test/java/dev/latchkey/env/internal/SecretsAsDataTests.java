@@ -101,6 +101,23 @@ class SecretsAsDataTests {
   }
 
   @Test
+  void arrivesInAMapWhoseKeyHasADot() {
+    RecordingSecretSource secrets =
+        new RecordingSecretSource().with("secret/db", "password", "${x}");
+    try (ConfigurableApplicationContext context =
+        new LookupApplication(secrets, RandomConfiguration.class)
+            .with("random.values.ssl.key.password", "${vault@secret/db#password}")
+            .with("random.texts.sasl.jaas.config", "password=${vault@secret/db#password:none};")
+            .run()) {
+      assertThat(context.getBean(RandomProperties.class))
+          .isEqualTo(
+              new RandomProperties(
+                  Map.of("ssl.key.password", "${x}"),
+                  Map.of("sasl.jaas.config", "password=${x};")));
+    }
+  }
+
+  @Test
   void arrivesUnchangedForRandomSecrets() {
     Random random = new Random(20260102);
     for (int left = THOUSANDS * 1_000; left > 0; left -= 1_000) {
