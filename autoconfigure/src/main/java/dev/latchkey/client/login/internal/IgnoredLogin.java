@@ -23,8 +23,7 @@ public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasU
   public void warnOf(BootLogin boot) {
     String prefix = boot.bootPrefix();
     String provided =
-        "the client logs in with %s. Remove it, unless another bean or the latchkey command needs it"
-            .formatted(secret);
+        "the client logs in with %s. Remove it, unless another bean needs it".formatted(secret);
     InheritedLogins replaced = InheritedLogins.in(settings.environment());
     if (hasUsername && !replaced.isInherited(prefix + ".username")) {
       settings.warn(provided, prefix, "username");
