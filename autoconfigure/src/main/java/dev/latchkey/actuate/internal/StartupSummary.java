@@ -6,7 +6,6 @@ import dev.latchkey.actuate.RotationDescriptor.Key;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor;
-import dev.latchkey.actuate.internal.text.EndpointAddress;
 import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.internal.TimeText;
@@ -35,7 +34,6 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -81,11 +79,11 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
     if (event.getApplicationContext().getBeanFactory() == beans && logger.isInfoEnabled()) {
-      text(event.getApplicationContext().getEnvironment()).ifPresent(logger::info);
+      text().ifPresent(logger::info);
     }
   }
 
-  private Optional<String> text(Environment environment) {
+  private Optional<String> text() {
     RotationDescriptor now = status.get();
     List<String> places = places(now);
     if (places.isEmpty()) {
@@ -106,13 +104,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
     append(text, "tls", table(now.certificates(), StartupSummary::describe, Map.of()));
     append(text, "lookups", now.lookups().stream().map(StartupSummary::describe).toList());
-    append(
-        text,
-        "endpoint",
-        endpoint.stream()
-            .map(Endpoint::address)
-            .map(it -> it.startsWith("/") ? EndpointAddress.shown(environment, it) : it)
-            .toList());
+    append(text, "endpoint", endpoint.stream().map(Endpoint::address).toList());
     return Optional.of(text.toString());
   }
 
@@ -260,7 +252,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     return texts;
   }
 
-  /** The endpoint's path within the actuator's server, or JMX, followed by its access. */
+  /** Where the endpoint is, and with which access. */
   @FunctionalInterface
   public interface Endpoint {
 

@@ -9,6 +9,7 @@ import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.actuate.internal.page.RotationPage;
 import dev.latchkey.actuate.internal.text.CurlCommands;
+import dev.latchkey.actuate.internal.text.EndpointAddress;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.check.internal.ConfiguredPolicies;
@@ -96,7 +97,10 @@ public final class RotationEndpointAutoConfiguration {
       boolean allowsActions =
           access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED
               && (path.isEmpty() || CurlCommands.areAllowedIn(environment));
-      return "%s (%s)".formatted(path.orElse("JMX"), allowsActions ? "unrestricted" : "read-only");
+      return "%s (%s)"
+          .formatted(
+              path.map(it -> EndpointAddress.shown(environment, it)).orElse("JMX"),
+              allowsActions ? "unrestricted" : "read-only");
     };
   }
 
