@@ -18,6 +18,7 @@ class CommandNameTests {
         "Run `%s secret keygen`, and then `%<s init`.",
         "Add it with '%s secret put'.",
         "Create a key:\n\n    %s secret keygen --key-file ~/master.key",
+        "Seal a random value: `openssl rand -hex 32 | %s secret put secret/shop key`.",
         "Write it: %s secret put secret/shop password"
       })
   void namesTheProgramInEachCommand(String advice) {
