@@ -96,12 +96,16 @@ public final class MissingDependencies {
       Optional<String> version =
           hasBom ? Optional.empty() : hasProperty ? Optional.of("${" + VERSION + "}") : own;
       steps.add(
-          "Add to the dependencies in %s%s:\n\n%s"
+          "Add to the dependencies in %s%s:\n\n%s%s"
               .formatted(
                   build.directory().relativize(module.resolve(file)),
                   isMaven ? "" : own.map(it -> repository(gradle, it)).orElse(""),
                   each.getValue().stream()
                       .map(it -> declaration(it, version, isMaven).indent(4))
+                      .collect(Collectors.joining()),
+                  each.getValue().stream()
+                      .filter(ENTITIES::containsKey)
+                      .map("\nIf you encrypt no column, leave out %s."::formatted)
                       .collect(Collectors.joining())));
     }
     return steps;

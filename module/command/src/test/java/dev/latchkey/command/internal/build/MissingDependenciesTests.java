@@ -51,6 +51,13 @@ class MissingDependenciesTests {
         .doesNotContain("1.2.3");
   }
 
+  @Test
+  void saysWhichDependencyIsOnlyForEncryptedColumns() throws IOException {
+    assertThat(advice("pom.xml", "<project/>", "1.2.3"))
+        .containsOnlyOnce("leave out")
+        .endsWith("\n\nIf you encrypt no column, leave out latchkey-jpa.");
+  }
+
   private String advice(String file, String text, String version) throws IOException {
     Files.writeString(project.resolve(file), text);
     MissingDependencies missing = new MissingDependencies(Build.in(project));
