@@ -168,7 +168,8 @@ class MigrateDeploymentAdviceTests {
     assertThat(run("migrate", "--profiles", "prod")).doesNotContain("may be secrets");
     assertThat(migrateVariables("")).doesNotContain("may be secrets");
     assertThat(run("migrate", "--profiles", "prod"))
-        .matches("No secret to move\\.\n\n.* this profile lacks, run:\n\n    latchkey check .*\n");
+        .matches(
+            "No secret to move\\.\n\n.* this profile lacks, run:\n\n    latchkey secret put --missing .*\n");
   }
 
   private String migrateVariables(String more) throws IOException {

@@ -90,7 +90,7 @@ class MigrateModulesTests {
                 .formatted(home.getFileName()),
             "read before",
             "in a comment")
-        .containsOnlyOnce("secret put");
+        .containsOnlyOnce("secret put secret/");
   }
 
   @Test

@@ -86,7 +86,8 @@ class MigrateVariablesIntegrationTests {
         .contains(variable)
         .doesNotContain("Wrote", "Changed");
     assertThat(run("migrate", "--profiles", "prod", "--apply").out())
-        .doesNotContain("Wrote", "secret put");
+        .doesNotContain("Wrote")
+        .doesNotContainPattern("secret put (?!--missing)");
 
     assertThat(before.get("prod")).contains(REAL + "prod");
     before.forEach((each, value) -> assertThat(read(property, each, Map.of())).isEqualTo(value));
@@ -273,7 +274,7 @@ class MigrateVariablesIntegrationTests {
     add("mail.properties", "mail.password=${SMTP:DEFAULT}");
 
     assertThat(run("migrate", "--profiles", "prod").out())
-        .containsOnlyOnce("secret put")
+        .containsOnlyOnce("secret put " + kv + "/")
         .contains("/shop/prod SMTP");
   }
 

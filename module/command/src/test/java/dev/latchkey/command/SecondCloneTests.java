@@ -110,7 +110,7 @@ class SecondCloneTests {
 
     Run migrate = run("migrate --profiles dev --apply");
 
-    assertThat(migrate.out()).contains(STAYS, "check lists", "docs/reference/testing.md");
+    assertThat(migrate.out()).contains(STAYS, "secret put --missing", "docs/reference/testing.md");
     FileSystemUtils.deleteRecursively(project.directory().resolve(".latchkey"));
     assertThat(run("check --profiles dev").out()).contains("put secret/shop/dev db.password");
   }
@@ -145,8 +145,9 @@ class SecondCloneTests {
     assertThat(Terminal.advisedBy(migrate))
         .last()
         .asString()
-        .startsWith("latchkey check --profiles prod");
-    assertThat(run("check --profiles prod").out()).contains("put secret/shop key --profiles prod");
+        .startsWith("latchkey secret put --missing --profiles prod");
+    assertThat(run("secret put --missing --profiles prod").out())
+        .contains("put secret/shop key --profiles prod");
   }
 
   @ParameterizedTest

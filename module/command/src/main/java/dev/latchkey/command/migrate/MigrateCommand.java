@@ -128,12 +128,12 @@ public final class MigrateCommand implements Callable<Integer> {
       printWhyNothingMoves(plan);
       if (apply || !project.selection().profiles().isEmpty()) {
         nextStep =
-            "\nSecrets that were moved earlier may be in another store. To list the secrets that %s, run:\n\n    %s\n"
+            "\nSecrets that were moved earlier may be in another store. To enter the secrets that %s, run:\n\n    %s\n"
                 .formatted(
                     project.selection().profiles().isEmpty()
                         ? "the application lacks"
                         : "this profile lacks",
-                    project.advice().command("check"));
+                    project.advice().command("secret", "put", "--missing"));
       }
     }
     print(
@@ -280,7 +280,7 @@ public final class MigrateCommand implements Callable<Integer> {
           """
 
           The embedded store stays on this machine, so other clones and CI do not have these secrets.
-          In another clone, the command check lists the secrets to store there.
+          In another clone, the command secret put --missing prompts for them.
           To run tests without these secrets, see Latchkey's docs/reference/testing.md.
           """);
     }
