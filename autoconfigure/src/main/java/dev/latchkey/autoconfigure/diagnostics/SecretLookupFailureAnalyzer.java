@@ -67,7 +67,10 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
     return ErrorsPage.analysis(
         ErrorsPage.LOOKUPS,
         description.toString(),
-        adviceOnLoss(failures) + action + (ofMemory.isEmpty() ? oneCommand(failures) : ofMemory),
+        adviceOnLoss(failures)
+            + (ofMemory.isEmpty() ? oneCommand(failures) : "")
+            + action
+            + ofMemory,
         cause);
   }
 
@@ -82,7 +85,7 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
             .distinct()
             .count();
     return missing > 1 && environment != null
-        ? "%n%nTo type all missing secrets of the configuration files in one step, run `%s`."
+        ? "To type all missing secrets of the configuration files in one step, run `%s`. The alternatives for single secrets follow.%n%n"
             .formatted(PutCommand.missing(environment))
         : "";
   }

@@ -136,6 +136,7 @@ final class MissingFieldsIntegrationTests {
       throws Exception {
     assertThatException().isThrownBy(() -> start(argument));
 
+    assertThat(advisedBy(output)).first().asString().contains("--missing");
     type(advisedBy(output), " --project \"%s\"".formatted(project.directory()));
 
     assertBothFieldsAreRead(argument);
@@ -148,12 +149,15 @@ final class MissingFieldsIntegrationTests {
 
   private void type(List<String> commands, String suffix) throws Exception {
     assertThat(commands).hasSize(3);
-    String all = commands.get(2) + suffix;
+    List<String> single = commands.stream().filter(it -> !it.contains("--missing")).toList();
+    assertThat(single).hasSize(2);
+    String all =
+        commands.stream().filter(it -> !single.contains(it)).findFirst().orElseThrow() + suffix;
     assertThat(all).startsWith("latchkey secret put --missing");
     List<String> words = Machine.words(all);
     assertThat(Run.of(words.subList(1, words.size()).toArray()).out())
         .contains("db.user (vault@", "db.password (vault@");
-    for (String each : commands.subList(0, 2)) {
+    for (String each : single) {
       String value = each.contains(" user") ? "shop" : "Zk48qLp2";
       System.setIn(new ByteArrayInputStream(value.getBytes(UTF_8)));
       new Terminal(Map.of()).type(each + suffix);

@@ -165,8 +165,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     } catch (SQLException ex) {
       throw new LatchkeyException(
           "The database failed: " + ex.getMessage(),
-          "Correct the cause and run the command again. Rows that were already rewritten"
-              + " are not rolled back.",
+          "Correct the cause and run the command again."
+              + (apply ? " Rows that were already rewritten are not rolled back." : ""),
           ex);
     }
     boolean summarizes = maySummarize() && !outcome.summary().isEmpty();
