@@ -93,12 +93,27 @@ abstract class CommandMojo extends AbstractMojo {
         runForApplications(modules);
         return;
       }
-    } else if (!name.equals("audit") && reactor.size() > 1 && !serves(modules)) {
+    } else if (!name.equals("audit") && reactor.size() > 1 && !isServed(modules)) {
       // audit runs once, for all modules
       getLog().info("Skipped: the module has no configuration of an application");
       return;
     }
     requireSuccess(run(named.map(Path::of).orElse(project), null, given));
+  }
+
+  /** One model judges all modules of a call, since each new model would read all POMs again. */
+  private boolean isServed(Reactor modules) {
+    if (session == null || !isOnCommandLine()) {
+      return serves(modules);
+    }
+    SessionData data = session.getRepositorySession().getData();
+    Object key = List.of(Build.class, name); // modules can have different class loaders
+    data.set(key, null, modules.build());
+    Build model = (Build) data.get(key);
+    synchronized (model) {
+      return serves(
+          new Reactor(reactor, modules.layout(), model.of(modules.current()), modules.arguments()));
+    }
   }
 
   /** In a POM, the arguments can be on several lines. */
