@@ -13,6 +13,7 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,7 +196,11 @@ final class FollowedValues {
   void use(Map<SecretReference, LookupVersion> versions) {
     Map<SecretReference, LookupVersion> previous = later;
     later = versions;
-    previous.values().stream().filter(each -> !versions.containsValue(each)).forEach(this::retire);
+    retire(
+        previous.entrySet().stream()
+            .filter(each -> !each.getValue().equals(versions.get(each.getKey())))
+            .map(each -> each.getValue().value())
+            .toList());
   }
 
   /** Runs a task that sees the given versions, while other threads see the current versions. */
@@ -250,12 +255,17 @@ final class FollowedValues {
   }
 
   /** The texts of startup stay masked in any case. */
-  private void retire(LookupVersion version) {
-    Collection<String> texts = new HashSet<>(version.value().texts().values());
-    if (version.value().values().get("") instanceof String whole) {
-      texts.add(whole);
+  private void retire(List<SecretValue> values) {
+    Collection<String> texts = new HashSet<>();
+    for (SecretValue each : values) {
+      texts.addAll(each.texts().values());
+      if (each.values().get("") instanceof String whole) {
+        texts.add(whole);
+      }
     }
-    replaced.add(texts, holders::have);
+    if (!texts.isEmpty()) {
+      replaced.add(texts, holders.held()::contains);
+    }
   }
 
   /** Returns the properties that resolve to each followed reference, imported ones included. */

@@ -43,6 +43,9 @@ final class StartupReader {
 
   private volatile Phase phase = Phase.ON_DEMAND;
 
+  /** Spares each later lookup a search for the property, which lists every mutable source. */
+  private volatile boolean runsEnabled;
+
   /** A failure to read, which fails startup even if the first caller ignores it. */
   private volatile @Nullable LatchkeyException failure;
 
@@ -92,6 +95,7 @@ final class StartupReader {
   void startupIsOver() {
     if (phase == Phase.COMPLETE) {
       phase = Phase.RUNNING;
+      runsEnabled = properties().isEnabled();
     }
   }
 
@@ -101,7 +105,7 @@ final class StartupReader {
 
   /** Returns the text of a secret. */
   String get(SecretReference reference) {
-    if (!properties().isEnabled()) {
+    if (!runsEnabled && !properties().isEnabled()) {
       throw new LatchkeyDisabledException(reference.toString());
     }
     if (mayWait()) {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -255,9 +256,9 @@ public final class Holders implements BeanPostProcessor {
     return texts.keySet().stream().map(Holder::reference);
   }
 
-  /** Whether something may still have a text. */
-  public boolean have(String text) {
-    return texts.containsValue(Optional.of(text));
+  /** Returns the texts that something may still have. */
+  public Set<String> held() {
+    return texts.values().stream().flatMap(Optional::stream).collect(Collectors.toSet());
   }
 
   /** All holders, except for beans that a refresh replaces. */

@@ -28,7 +28,6 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.env.ConfigTreePropertySource;
@@ -98,7 +97,7 @@ final class PropertyLayers {
         StreamSupport.stream(properties.spliterator(), false)
             .anyMatch(each -> PACKAGED.matcher(each.getName()).matches());
     List<Layer> layers = new ArrayList<>();
-    for (ConfigurationPropertySource each : ConfigurationPropertySources.from(properties)) {
+    for (ConfigurationPropertySource each : properties.indexed()) {
       if (each.getUnderlyingSource() instanceof ImportedPropertySource imported) {
         layers.add(Layer.of(asReferences(imported, fields), true));
       } else if (each.getUnderlyingSource() instanceof PropertySource<?> source) {
