@@ -5,6 +5,7 @@
 #   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh database-work [rows...]
 #   benchmarks/run.sh entities [rounds]
+#   benchmarks/run.sh growth [rounds [cases...]]
 #   benchmarks/run.sh handshakes [rounds]
 #   benchmarks/run.sh idle-work [rows...]
 #   benchmarks/run.sh many-keysets [keysets]
@@ -29,6 +30,7 @@ if [ "${1:-}" = --conscrypt ]; then
 fi
 what=${1:-}
 module=benchmarks
+options=
 [ $# -eq 0 ] || shift
 case $what in
   calls) main=dev.latchkey.benchmarks.Calls ;;
@@ -39,6 +41,11 @@ case $what in
   entities)
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.entities.Reading ;;
+  growth)
+    module=benchmarks/growth
+    # It measures the time of the process, to which the optimizing compiler would add for minutes.
+    options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -Xmx1g'
+    main=dev.latchkey.benchmarks.growth.Growth ;;
   handshakes) main=dev.latchkey.benchmarks.Handshakes ;;
   idle-work)
     module=benchmarks/entities
@@ -76,4 +83,5 @@ esac
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests "-P$profiles" \
   package dependency:build-classpath -Dmdep.outputFile=target/class-path
 cd "$root/$module"
-exec java -cp "$(ls "$PWD"/target/latchkey-benchmarks-*.jar):$(cat target/class-path)" "$main" "$@"
+# shellcheck disable=SC2086 # the options are several words
+exec java $options -cp "$(ls "$PWD"/target/latchkey-benchmarks-*.jar):$(cat target/class-path)" "$main" "$@"

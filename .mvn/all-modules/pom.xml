@@ -31,6 +31,7 @@
     <module>../../proof/soak</module>
     <module>../../benchmarks</module>
     <module>../../benchmarks/entities</module>
+    <module>../../benchmarks/growth</module>
   </modules>
 
   <properties>
@@ -129,6 +130,12 @@
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-benchmarks-entities</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-benchmarks-growth</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
