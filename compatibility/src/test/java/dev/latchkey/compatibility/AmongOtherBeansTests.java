@@ -259,6 +259,25 @@ final class AmongOtherBeansTests {
     }
   }
 
+  @Test
+  void takesBackNoChangeBecauseAnotherPathIsStuck() {
+    try (ConfigurableApplicationContext context =
+        run(Scoped.class, "--latchkey.refresh.interval=1h")) {
+      ContextRefresher refresher = context.getBean(ContextRefresher.class);
+      Scoped scoped = context.getBean(Scoped.class);
+      scoped.bankIsDown.set(true);
+      bank.write(Map.of("key", "key-2", "port", "1"));
+      refresher.refresh();
+      scoped.mottos.clear();
+
+      partners.write(Map.of("keys.alice", "a-1", "motto", "new"));
+      refresher.refresh();
+
+      assertThat(scoped.mottos).containsOnly("new");
+      assertThat(isStuck(context, "dir@bank")).isTrue();
+    }
+  }
+
   private static void assertKeepsFirstKey(ConfigurableApplicationContext context) {
     assertThat(context.getBean("bank", Bank.class).getKey()).isEqualTo("key-1");
     assertThat(context.getBean(RefreshScopeHealthIndicator.class).health().getStatus())
@@ -418,6 +437,7 @@ final class AmongOtherBeansTests {
   static class Scoped {
 
     final AtomicBoolean bankIsDown = new AtomicBoolean();
+    final List<String> mottos = new CopyOnWriteArrayList<>();
 
     @Bean
     @RefreshScope
@@ -445,6 +465,7 @@ final class AmongOtherBeansTests {
     @Bean
     @RefreshScope
     Supplier<String> motto(@Value("${partners.motto:none}") String motto) {
+      mottos.add(motto);
       return () -> motto;
     }
 

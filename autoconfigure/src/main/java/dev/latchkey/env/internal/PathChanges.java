@@ -70,21 +70,27 @@ final class PathChanges {
     return keys;
   }
 
-  /** Each attempt binds the affected beans, which is why the first has all due versions. */
+  /**
+   * Each attempt binds the affected beans, which is why the first has all new versions. It has none
+   * that was rejected, since another rejection would take back the others too.
+   */
   private List<Map<SecretReference, LookupVersion>> attempts(
       Map<SecretReference, LookupVersion> newest, boolean triesAgain) {
-    Map<SecretReference, LookupVersion> due = new HashMap<>();
+    Map<SecretReference, LookupVersion> untried = new HashMap<>();
     List<Map<SecretReference, LookupVersion>> attempts = new ArrayList<>();
     newest.forEach(
         (path, version) -> {
           Rejection earlier = rejected.get(path);
-          if (earlier == null || earlier.version().value() != version.value() || triesAgain) {
-            due.put(path, version);
+          boolean isNew = earlier == null || earlier.version().value() != version.value();
+          if (isNew) {
+            untried.put(path, version);
+          }
+          if (isNew || triesAgain) {
             attempts.add(Map.of(path, version));
           }
         });
-    if (due.size() > 1) {
-      attempts.add(0, due);
+    if (untried.size() > 1) {
+      attempts.add(0, untried);
     }
     return attempts;
   }
