@@ -74,7 +74,7 @@ public final class Failures {
         "The command ran out of "
             + resource
             + file.map(". The last file that it read is "::concat).orElse(""),
-        "Check whether a file or a value is unusually %s. To give Java more, set JAVA_TOOL_OPTIONS to %s."
+        "Check whether a file or a value is unusually %s. To give Java more, set JDK_JAVA_OPTIONS to %s."
             .formatted(cause, option));
   }
 

@@ -33,7 +33,7 @@ class ExhaustedJvmTests {
 
     assertThat(code).isOne();
     assertThat(text.toString())
-        .contains("ran out of " + resource, "input.txt", option)
+        .contains("ran out of " + resource, "input.txt", "JDK_JAVA_OPTIONS to " + option)
         .doesNotContain("\tat ");
     assertThat(file).hasContent(resource);
   }
