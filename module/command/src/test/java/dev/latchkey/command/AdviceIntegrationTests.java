@@ -74,7 +74,8 @@ class AdviceIntegrationTests {
 
     List<String> advice = Terminal.advisedBy(check(application, "prod"));
 
-    assertThat(advice).hasSize(3).first().asString().contains("policy --profiles prod --project");
+    assertThat(advice).hasSize(4).first().asString().contains("policy --profiles prod --project");
+    assertThat(advice).last().asString().contains("put --missing --profiles prod --project");
     application.type(advice.get(0).replace(" NAME ", " " + policy + " "));
     InputStream input = System.in;
     try {

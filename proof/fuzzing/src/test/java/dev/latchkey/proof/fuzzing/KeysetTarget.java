@@ -168,7 +168,7 @@ final class KeysetTarget implements Target {
     }
     ReflectionTestUtils.invokeMethod(requireNonNull(state), "isClaimable", Duration.ZERO);
     Object skipped = requireNonNull(ReflectionTestUtils.invokeMethod(state, "skipped"));
-    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false) != null;
+    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false, 500L) != null;
   }
 
   private static boolean tink(byte[] content) {

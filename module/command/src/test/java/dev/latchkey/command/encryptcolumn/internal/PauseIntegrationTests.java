@@ -121,7 +121,7 @@ class PauseIntegrationTests extends ClubProject {
     assertThat(saveWithPause().out())
         .contains("Saved to", "email=accept", "Table club_member needs free space")
         .doesNotContain("=write", "Plaintext.WRITE", "paused");
-    assertThat(Files.readAllLines(project.resolve(FILE)).get(2)).contains("to zero", "way back");
+    assertThat(Files.readAllLines(project.resolve(FILE)).get(0)).contains("to zero", "way back");
     jdbc.execute("insert into club_member values (6, 'Rene@a')");
 
     assertThatExceptionOfType(FlywayException.class).isThrownBy(this::migrate);
