@@ -17,7 +17,13 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
           new IntendedDifference(
               "init writes the store's type into a new profile",
               project -> project.store() != SeededProject.Store.SEALED,
-              List.of("\\+ property of (prod|staging|worker): latchkey.store.type=vault")));
+              List.of("\\+ property of (prod|staging|worker): latchkey.store.type=vault")),
+          new IntendedDifference(
+              "migrate advises the one step that stores missing secrets",
+              project -> true,
+              List.of(
+                  "- migrate prod prints: latchkey check --profiles prod",
+                  "\\+ migrate prod prints: latchkey secret put --missing --profiles prod")));
 
   /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
   static final List<IntendedDifference> OF_GOALS =
