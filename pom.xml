@@ -57,10 +57,9 @@
   </modules>
 
   <properties>
-    <!-- Latchkey runs wherever Spring Boot 4 does. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
-    <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
+    <!-- On two processors, the common pool would have one thread, unlike on most servers. -->
     <!-- Without nodelay, the JDK's HTTP server delays each response on a reused connection by 40 ms. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${collector} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
     <!-- A JVM refuses a second collector, so each variable that can select one has a profile that empties this. -->
@@ -101,21 +100,16 @@
     <!-- A module whose packages outside of 'internal' have no public type sets it. -->
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <spring-boot.version>4.1.3</spring-boot.version>
-    <!-- Since Spring Boot 4.2, it is spring-boot-rabbitmq. -->
-    <spring-boot.rabbitmq-module>spring-boot-amqp</spring-boot.rabbitmq-module>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-boot.rabbitmq-module>spring-boot-rabbitmq</spring-boot.rabbitmq-module>
     <hibernate-models.version>1.1.2</hibernate-models.version>
-    <spring-vault.version>4.0.5</spring-vault.version>
+    <spring-vault.version>4.1.2</spring-vault.version>
     <tink.version>1.24.0</tink.version>
     <jjwt.version>0.13.0</jjwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- The command contains this driver. Remove the entry when Spring Boot's version has caught up. -->
-    <postgresql.version>42.7.15</postgresql.version>
-    <!-- The same applies to Jackson. The name is unusual, since -D also sets a property in the POMs of libraries. -->
-    <tools-jackson-bom.version>3.1.10</tools-jackson-bom.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <google-iamcredentials.version>2.88.0</google-iamcredentials.version>
-    <spring-cloud-vault.version>5.0.4</spring-cloud-vault.version>
+    <spring-cloud-vault.version>5.1.1</spring-cloud-vault.version>
     <picocli.version>4.7.7</picocli.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
     <archunit.version>1.5.1</archunit.version>
@@ -136,13 +130,6 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>tools.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${tools-jackson-bom.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
         <version>${spring-boot.version}</version>
@@ -153,6 +140,12 @@
         <groupId>com.google.crypto.tink</groupId>
         <artifactId>tink</artifactId>
         <version>${tink.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Tink and Gson each bring a version of their own. -->
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <!-- hibernate-core brings it at run time only: the version that it requires -->
@@ -229,11 +222,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.postgresql</groupId>
-        <artifactId>postgresql</artifactId>
-        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -480,7 +468,8 @@
                   <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
+                  <message>Latchkey requires JDK 25 or later, but Maven runs on ${java.version}. Set JAVA_HOME to such a JDK.</message>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>

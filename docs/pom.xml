@@ -177,10 +177,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- later versions need Java 21 -->
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.40</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -19,7 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Maven's libraries and those of an application need not converge. -->
     <enforcer.skip>true</enforcer.skip>
-    <spring-cloud-context.version>5.0.6</spring-cloud-context.version>
+    <spring-cloud-context.version>5.1.1</spring-cloud-context.version>
   </properties>
 
   <dependencyManagement>
@@ -63,7 +63,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>3.8.1</version>
+      <version>3.10.3</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -19,9 +19,9 @@
     <!-- As in an application, the BOMs and Maven's mediation select the versions. -->
     <enforcer.skip>true</enforcer.skip>
     <!-- An early release, since the other modules test current ones. -->
-    <spring-cloud.version>2025.1.2</spring-cloud.version>
+    <spring-cloud.version>2026.0.0</spring-cloud.version>
     <!-- The version in that BOM. The parent's entry would take precedence over the BOM's. -->
-    <spring-vault.version>4.0.3</spring-vault.version>
+    <spring-vault.version>4.1.2</spring-vault.version>
     <!-- This and the versions below are the lowest that RequiredLibrary accepts. -->
     <aws-sdk.version>2.31.59</aws-sdk.version>
   </properties>

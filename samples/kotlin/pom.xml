@@ -17,7 +17,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
-    <kotlin.version>2.3.21</kotlin.version>
+    <kotlin.version>2.4.21</kotlin.version>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon> <!-- It would outlive the build. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>
