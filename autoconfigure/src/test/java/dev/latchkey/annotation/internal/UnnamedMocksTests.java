@@ -89,7 +89,9 @@ class UnnamedMocksTests {
     @MockitoBean Mac mac;
   }
 
-  @SpringBootTest(classes = {Application.class, OwnAead.class})
+  @SpringBootTest(
+      classes = {Application.class, OwnAead.class},
+      webEnvironment = SpringBootTest.WebEnvironment.NONE)
   static class OwnBean extends Base {
     @MockitoBean Aead aead;
   }
