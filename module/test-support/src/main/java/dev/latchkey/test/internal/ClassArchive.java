@@ -2,12 +2,15 @@ package dev.latchkey.test.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.latchkey.test.internal.process.JavaProcess;
 import dev.latchkey.test.internal.process.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -66,8 +69,20 @@ public final class ClassArchive {
       if (lists.size() < RECORDED_STARTS) {
         return "-XX:DumpLoadedClassList=" + directory.resolve("%p");
       }
-      Path classes = Files.write(Files.createTempFile(directory, "all", ".txt"), union(lists));
-      Path unfinished = Path.of(classes + ".jsa"); // another fork may write an archive too
+      write(archive, lists, jars);
+    }
+    return "-XX:SharedArchiveFile=" + archive;
+  }
+
+  /** Writes the archive, or waits for the other fork that is writing it. */
+  private static void write(Path archive, List<Path> lists, List<String> jars) throws IOException {
+    try (FileChannel lock = FileChannel.open(archive.resolveSibling("lock"), CREATE, WRITE)) {
+      lock.lock();
+      if (Files.exists(archive)) {
+        return;
+      }
+      Path classes = Files.write(archive.resolveSibling("classes.txt"), union(lists));
+      Path unfinished = archive.resolveSibling("unfinished.jsa");
       Programs.run(
           JavaProcess.of(
               "-Xshare:dump",
@@ -77,7 +92,6 @@ public final class ClassArchive {
               String.join(File.pathSeparator, jars)));
       Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
     }
-    return "-XX:SharedArchiveFile=" + archive;
   }
 
   /** An archive is valid only for its JDK, and until one of its jars is built again. */

@@ -41,8 +41,6 @@ final class Machine implements AutoCloseable {
     this.directory = Files.createDirectories(home.resolve("shop"));
     Path bin = Files.createDirectory(home.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("vault"), BaoServer.binary().toAbsolutePath());
-    installCommand("latchkey", "latchkey");
-    installCommand("latchkeyw", LAUNCHER);
     // the same text on each machine, so that a commit can contain it
     Path launcher =
         Files.writeString(directory.resolve("latchkeyw"), "#!/bin/sh\nexec latchkeyw \"$@\"\n");
@@ -53,14 +51,13 @@ final class Machine implements AutoCloseable {
 
   private void installCommand(String name, String advised) throws IOException {
     ProcessBuilder java =
-        JavaProcess.of(
+        ClassArchive.java(
             "-Duser.home=" + home,
             "-Dlatchkey-command.launcher=" + advised,
             LatchkeyCommand.class.getName());
     install(name, "exec %s \"$@\"\n".formatted(words(java)));
   }
 
-  /** Writes the script again for each line, since a class archive may have become ready. */
   private void installJava() throws IOException {
     String user = "-Duser.home=" + home;
     install(
@@ -123,7 +120,10 @@ final class Machine implements AutoCloseable {
   }
 
   private Process launch(String line, Path log) throws IOException {
+    // The scripts are written for each line, since a class archive may have become ready.
     installJava();
+    installCommand("latchkey", "latchkey");
+    installCommand("latchkeyw", LAUNCHER);
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).directory(directory.toFile());
     shell.environment().clear();
     shell.environment().putAll(variables);
