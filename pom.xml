@@ -61,12 +61,13 @@
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
     <!-- On two processors, the common pool would have one thread, unlike on most servers. -->
     <!-- Without nodelay, the JDK's HTTP server delays each response on a reused connection by 40 ms. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${collector} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${collector} ${huge-pages} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
     <!-- A JVM refuses a second collector, so each variable that can select one has a profile that empties this. -->
     <collector>-XX:+UseSerialGC</collector>
-    <!-- Each process loads Spring and starts servers again. Only the profile 'full' is long enough for a second. -->
+    <!-- The profile of this name sets it, where the system has them. -->
+    <huge-pages/>
+    <!-- Modules already run side by side. A further process would load Spring and start the servers again. -->
     <forkCount>1</forkCount>
-    <forks-of-large-modules>1</forks-of-large-modules>
     <!-- The tests that start a server or a process. 'mvn test' runs none of them, and the profile 'full' all. -->
     <integration-tests>**/*IntegrationTests.java</integration-tests>
     <!-- Those that 'mvn verify' runs: the main job end to end. They need only Python. -->
@@ -87,7 +88,7 @@
     <not-run.directory>${maven.multiModuleProjectDirectory}/target/not-run/${maven.build.timestamp}</not-run.directory>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
-    <surefire.timeout>1200</surefire.timeout>
+    <surefire.timeout>1800</surefire.timeout>
     <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- 'spring-boot:run' with '-am' visits every module; only samples have something to run. -->
@@ -742,7 +743,6 @@
         <module>.mvn/all-modules</module>
       </modules>
       <properties>
-        <forks-of-large-modules>2</forks-of-large-modules>
         <excludedGroups>mysql,thorough</excludedGroups>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
       </properties>
@@ -1099,6 +1099,18 @@
       </activation>
       <properties>
         <collector/>
+      </properties>
+    </profile>
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <!-- If the system has turned them off, the JVM would warn of that in the output that Surefire reads. -->
+        <huge-pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</huge-pages>
       </properties>
     </profile>
     <profile>

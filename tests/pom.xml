@@ -15,7 +15,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <forkCount>${forks-of-large-modules}</forkCount>
   </properties>
 
   <dependencies>

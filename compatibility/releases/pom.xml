@@ -16,7 +16,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <forkCount>${forks-of-large-modules}</forkCount>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
   </properties>
 

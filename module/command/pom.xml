@@ -14,10 +14,6 @@
   <name>Latchkey Command</name>
   <description>The command latchkey: prints policies, checks servers, and moves secrets</description>
 
-  <properties>
-    <forkCount>${forks-of-large-modules}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

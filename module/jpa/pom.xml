@@ -14,10 +14,6 @@
   <name>Latchkey JPA</name>
   <description>Encrypted attributes of JPA entities, with keys that rotate</description>
 
-  <properties>
-    <forkCount>${forks-of-large-modules}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

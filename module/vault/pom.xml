@@ -14,10 +14,6 @@
   <name>Latchkey Vault</name>
   <description>Keysets and secrets in HashiCorp Vault or OpenBao</description>
 
-  <properties>
-    <forkCount>${forks-of-large-modules}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -16,7 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <forkCount>${forks-of-large-modules}</forkCount>
+    <forkCount>2</forkCount> <!-- The build ends with this module. -->
   </properties>
 
   <dependencies>

@@ -16,7 +16,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <forkCount>${forks-of-large-modules}</forkCount>
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>
 
