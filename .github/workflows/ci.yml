@@ -20,13 +20,12 @@ jobs:
         script:
           - run
           - long-tests
-          - java-17
+          - postgresql-17
           - newest-spring-boot
           - older-spring-boot
           - hashicorp-vault
           - mysql
           - rolling-upgrade
-          - quickstart
           - fuzz
           - model-faults
           - mutation
@@ -41,9 +40,7 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: |
-            17
-            25
+          java-version: 25
           cache: maven
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2.0.2
