@@ -26,29 +26,25 @@ public final class FileErrors {
 
   /** Returns the system's reason. For some reasons, Java has a type and no text. */
   public static String reason(IOException ex) {
-    if (ex instanceof NoSuchFileException) {
-      return "no such file";
-    }
-    if (ex instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    if (ex instanceof FileAlreadyExistsException existing) {
-      return existing.getFile() + " exists";
-    }
-    return Objects.requireNonNullElse(
-        ex instanceof FileSystemException file ? file.getReason() : ex.getMessage(),
-        ex.getClass().getSimpleName());
+    String reason =
+        switch (ex) {
+          case NoSuchFileException _ -> "no such file";
+          case AccessDeniedException _ -> "permission denied";
+          case FileAlreadyExistsException existing -> existing.getFile() + " exists";
+          case FileSystemException file -> file.getReason();
+          default -> ex.getMessage();
+        };
+    return Objects.requireNonNullElse(reason, ex.getClass().getSimpleName());
   }
 
   private static String action(IOException ex) {
-    if (ex instanceof StillOpenException) {
-      return StillOpenException.ACTION;
-    }
-    if (ex instanceof AccessDeniedException) {
-      return "Check that this user may write to the file and its directory.";
-    }
-    return ex instanceof NoSuchFileException || ex instanceof FileAlreadyExistsException
-        ? "Correct the path, or create its directory."
-        : "Check that the path is on a disk that is writable and has free space.";
+    return switch (ex) {
+      case StillOpenException _ -> StillOpenException.ACTION;
+      case AccessDeniedException _ ->
+          "Check that this user may write to the file and its directory.";
+      case NoSuchFileException _, FileAlreadyExistsException _ ->
+          "Correct the path, or create its directory.";
+      default -> "Check that the path is on a disk that is writable and has free space.";
+    };
   }
 }

@@ -26,11 +26,11 @@ enum ExitCode {
   }
 
   static ExitCode of(LatchkeyException failure) {
-    if (failure instanceof RotationRefusedException
-        || failure instanceof WriteConflictException
-        || failure instanceof ValueTooLargeException) {
-      return REFUSED;
-    }
-    return failure instanceof StoreUnavailableException ? UNAVAILABLE : FAILED;
+    return switch (failure) {
+      case RotationRefusedException _, WriteConflictException _, ValueTooLargeException _ ->
+          REFUSED;
+      case StoreUnavailableException _ -> UNAVAILABLE;
+      default -> FAILED;
+    };
   }
 }

@@ -43,52 +43,51 @@ public final class RemotePublicKeys {
 
   static Key of(SigningKey key, Parameters parameters, int keyId) throws GeneralSecurityException {
     Optional<Integer> id = Optional.of(keyId).filter(it -> parameters.hasIdRequirement());
-    if (parameters instanceof JwtEcdsaParameters jwt) {
-      JwtEcdsaPublicKey.Builder builder = JwtEcdsaPublicKey.builder().setParameters(jwt);
-      id.ifPresent(builder::setIdRequirement);
-      return builder.setPublicPoint(point(key)).build();
-    }
-    if (parameters instanceof JwtRsaSsaPkcs1Parameters jwt) {
-      JwtRsaSsaPkcs1PublicKey.Builder builder =
-          JwtRsaSsaPkcs1PublicKey.builder().setParameters(jwt);
-      id.ifPresent(builder::setIdRequirement);
-      return builder.setModulus(modulus(key)).build();
-    }
-    if (parameters instanceof JwtRsaSsaPssParameters jwt) {
-      JwtRsaSsaPssPublicKey.Builder builder = JwtRsaSsaPssPublicKey.builder().setParameters(jwt);
-      id.ifPresent(builder::setIdRequirement);
-      return builder.setModulus(modulus(key)).build();
-    }
-    if (parameters instanceof EcdsaParameters ecdsa) {
-      return EcdsaPublicKey.builder()
-          .setParameters(ecdsa)
-          .setIdRequirement(id.orElse(null))
-          .setPublicPoint(point(key))
-          .build();
-    }
-    if (parameters instanceof RsaSsaPkcs1Parameters rsa) {
-      return RsaSsaPkcs1PublicKey.builder()
-          .setParameters(rsa)
-          .setIdRequirement(id.orElse(null))
-          .setModulus(modulus(key))
-          .build();
-    }
-    if (parameters instanceof RsaSsaPssParameters rsa) {
-      return RsaSsaPssPublicKey.builder()
-          .setParameters(rsa)
-          .setIdRequirement(id.orElse(null))
-          .setModulus(modulus(key))
-          .build();
-    }
-    if (parameters instanceof Ed25519Parameters ed25519) {
-      byte[] encoded = as(EdECPublicKey.class, key).getEncoded();
-      int length = Ed25519Verify.PUBLIC_KEY_LEN;
-      return Ed25519PublicKey.create(
-          ed25519.getVariant(),
-          Bytes.copyFrom(encoded, encoded.length - length, length),
-          id.orElse(null));
-    }
-    throw new GeneralSecurityException("No KMS signs with " + parameters);
+    return switch (parameters) {
+      case JwtEcdsaParameters jwt -> {
+        JwtEcdsaPublicKey.Builder builder = JwtEcdsaPublicKey.builder().setParameters(jwt);
+        id.ifPresent(builder::setIdRequirement);
+        yield builder.setPublicPoint(point(key)).build();
+      }
+      case JwtRsaSsaPkcs1Parameters jwt -> {
+        JwtRsaSsaPkcs1PublicKey.Builder builder =
+            JwtRsaSsaPkcs1PublicKey.builder().setParameters(jwt);
+        id.ifPresent(builder::setIdRequirement);
+        yield builder.setModulus(modulus(key)).build();
+      }
+      case JwtRsaSsaPssParameters jwt -> {
+        JwtRsaSsaPssPublicKey.Builder builder = JwtRsaSsaPssPublicKey.builder().setParameters(jwt);
+        id.ifPresent(builder::setIdRequirement);
+        yield builder.setModulus(modulus(key)).build();
+      }
+      case EcdsaParameters ecdsa ->
+          EcdsaPublicKey.builder()
+              .setParameters(ecdsa)
+              .setIdRequirement(id.orElse(null))
+              .setPublicPoint(point(key))
+              .build();
+      case RsaSsaPkcs1Parameters rsa ->
+          RsaSsaPkcs1PublicKey.builder()
+              .setParameters(rsa)
+              .setIdRequirement(id.orElse(null))
+              .setModulus(modulus(key))
+              .build();
+      case RsaSsaPssParameters rsa ->
+          RsaSsaPssPublicKey.builder()
+              .setParameters(rsa)
+              .setIdRequirement(id.orElse(null))
+              .setModulus(modulus(key))
+              .build();
+      case Ed25519Parameters ed25519 -> {
+        byte[] encoded = as(EdECPublicKey.class, key).getEncoded();
+        int length = Ed25519Verify.PUBLIC_KEY_LEN;
+        yield Ed25519PublicKey.create(
+            ed25519.getVariant(),
+            Bytes.copyFrom(encoded, encoded.length - length, length),
+            id.orElse(null));
+      }
+      default -> throw new GeneralSecurityException("No KMS signs with " + parameters);
+    };
   }
 
   private static ECPoint point(SigningKey key) throws GeneralSecurityException {
@@ -109,26 +108,20 @@ public final class RemotePublicKeys {
 
   /** The key itself, or the one that verifies the last part of a token. */
   public static SignaturePublicKey forSignatures(Key key) {
-    if (key instanceof JwtEcdsaPublicKey jwt) {
-      return jwt.getEcdsaPublicKey();
-    }
-    if (key instanceof JwtRsaSsaPkcs1PublicKey jwt) {
-      return jwt.getRsaSsaPkcs1PublicKey();
-    }
-    return key instanceof JwtRsaSsaPssPublicKey jwt
-        ? jwt.getRsaSsaPssPublicKey()
-        : (SignaturePublicKey) key;
+    return switch (key) {
+      case JwtEcdsaPublicKey jwt -> jwt.getEcdsaPublicKey();
+      case JwtRsaSsaPkcs1PublicKey jwt -> jwt.getRsaSsaPkcs1PublicKey();
+      case JwtRsaSsaPssPublicKey jwt -> jwt.getRsaSsaPssPublicKey();
+      default -> (SignaturePublicKey) key;
+    };
   }
 
   public static PublicKeyVerify verifier(SignaturePublicKey key) throws GeneralSecurityException {
-    if (key instanceof EcdsaPublicKey ecdsa) {
-      return EcdsaVerifyJce.create(ecdsa);
-    }
-    if (key instanceof RsaSsaPkcs1PublicKey rsa) {
-      return RsaSsaPkcs1VerifyJce.create(rsa);
-    }
-    return key instanceof RsaSsaPssPublicKey rsa
-        ? RsaSsaPssVerifyJce.create(rsa)
-        : Ed25519Verify.create((Ed25519PublicKey) key);
+    return switch (key) {
+      case EcdsaPublicKey ecdsa -> EcdsaVerifyJce.create(ecdsa);
+      case RsaSsaPkcs1PublicKey rsa -> RsaSsaPkcs1VerifyJce.create(rsa);
+      case RsaSsaPssPublicKey rsa -> RsaSsaPssVerifyJce.create(rsa);
+      default -> Ed25519Verify.create((Ed25519PublicKey) key);
+    };
   }
 }

@@ -139,15 +139,17 @@ final class VerificationKey {
   }
 
   private KeySpec spec() throws GeneralSecurityException {
-    if (key instanceof Ed25519PublicKey ed25519) {
-      return new X509EncodedKeySpec(
-          Bytes.concat(
-              HexFormat.of().parseHex(ED25519_HEADER), ed25519.getPublicKeyBytes().toByteArray()));
-    }
-    return key instanceof EcdsaPublicKey ecdsa
-        ? new ECPublicKeySpec(
-            ecdsa.getPublicPoint(), ecdsa.getParameters().getCurveType().toParameterSpec())
-        : new RSAPublicKeySpec(modulus(), RSAKeyGenParameterSpec.F4);
+    return switch (key) {
+      case Ed25519PublicKey ed25519 ->
+          new X509EncodedKeySpec(
+              Bytes.concat(
+                  HexFormat.of().parseHex(ED25519_HEADER),
+                  ed25519.getPublicKeyBytes().toByteArray()));
+      case EcdsaPublicKey ecdsa ->
+          new ECPublicKeySpec(
+              ecdsa.getPublicPoint(), ecdsa.getParameters().getCurveType().toParameterSpec());
+      default -> new RSAPublicKeySpec(modulus(), RSAKeyGenParameterSpec.F4);
+    };
   }
 
   private BigInteger modulus() {

@@ -71,12 +71,11 @@ final class SortGuard implements BeanPostProcessor {
   private @Nullable Object check(MethodInvocation call, @Nullable Class<?> entity)
       throws Throwable {
     for (Object argument : call.getArguments()) {
-      if (argument instanceof Sort sort) {
-        check(sort, entity);
-      } else if (argument instanceof Pageable page) {
-        check(page.getSort(), entity);
-      } else if (argument instanceof Query query) {
-        check(query.getSort(), entity);
+      switch (argument) {
+        case Sort sort -> check(sort, entity);
+        case Pageable page -> check(page.getSort(), entity);
+        case Query query -> check(query.getSort(), entity);
+        case null, default -> {}
       }
     }
     return call.proceed();

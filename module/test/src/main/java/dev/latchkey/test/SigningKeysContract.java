@@ -203,12 +203,11 @@ public abstract class SigningKeysContract extends OperatorContract {
   }
 
   private static int size(SigningKey key) {
-    if (key.publicKey() instanceof RSAPublicKey rsa) {
-      return rsa.getModulus().bitLength();
-    }
-    return key.publicKey() instanceof ECPublicKey ec
-        ? ec.getParams().getCurve().getField().getFieldSize()
-        : SigningAlgorithm.ED25519.keySize();
+    return switch (key.publicKey()) {
+      case RSAPublicKey rsa -> rsa.getModulus().bitLength();
+      case ECPublicKey ec -> ec.getParams().getCurve().getField().getFieldSize();
+      default -> SigningAlgorithm.ED25519.keySize();
+    };
   }
 
   private static KeysetId newKeyset() {

@@ -28,12 +28,11 @@ public record PageText(Instant now, Commands commands) {
   }
 
   private Markup part(Object part) {
-    if (part instanceof Text.Code code) {
-      return command(code.text());
-    }
-    return part instanceof Instant time
-        ? timeWithDistance(time)
-        : Markup.of("%s", Text.valueOf(part));
+    return switch (part) {
+      case Text.Code code -> command(code.text());
+      case Instant time -> timeWithDistance(time);
+      default -> Markup.of("%s", Text.valueOf(part));
+    };
   }
 
   /** The command for a request about a keyset, secret or certificate. */

@@ -157,14 +157,13 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
   }
 
   private static String reason(Throwable failure) {
-    if (failure instanceof SpelEvaluationException evaluation) {
-      return evaluation.getMessageCode().name();
-    }
-    if (failure instanceof SpelParseException syntax) {
-      return syntax.getMessageCode().name();
-    }
-    return failure.getClass().getSimpleName()
-        + (failure instanceof BeanCreationException bean ? " of " + bean.getBeanName() : "");
+    return switch (failure) {
+      case SpelEvaluationException evaluation -> evaluation.getMessageCode().name();
+      case SpelParseException syntax -> syntax.getMessageCode().name();
+      case BeanCreationException bean ->
+          bean.getClass().getSimpleName() + " of " + bean.getBeanName();
+      default -> failure.getClass().getSimpleName();
+    };
   }
 
   private LatchkeyException refused(Resolution resolution) {

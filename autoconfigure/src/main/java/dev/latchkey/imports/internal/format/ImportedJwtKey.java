@@ -94,22 +94,21 @@ final class ImportedJwtKey {
   }
 
   private List<String> algorithms() {
-    if (key.material() instanceof SecretKey) {
-      return List.of("HS256", "HS384", "HS512");
-    }
-    if (key.material() instanceof RSAPrivateCrtKey) {
-      return List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
-    }
-    if (key.material() instanceof ECPrivateKey ec) {
-      int size = ec.getParams().getCurve().getField().getFieldSize();
-      if (List.of(256, 384, 521).contains(size)) {
-        return List.of("ES" + Math.min(size, 512));
-      }
-    }
-    throw source.refuse(
-        "contains a key of type %s that Tink cannot use for tokens"
-            .formatted(key.material().getAlgorithm()),
-        "Tink supports HMAC, RSA, and the curves P-256, P-384 and P-521." + OWN_DECODER);
+    return switch (key.material()) {
+      case SecretKey _ -> List.of("HS256", "HS384", "HS512");
+      case RSAPrivateCrtKey _ -> List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
+      case ECPrivateKey ec when List.of(256, 384, 521).contains(size(ec)) ->
+          List.of("ES" + Math.min(size(ec), 512));
+      default ->
+          throw source.refuse(
+              "contains a key of type %s that Tink cannot use for tokens"
+                  .formatted(key.material().getAlgorithm()),
+              "Tink supports HMAC, RSA, and the curves P-256, P-384 and P-521." + OWN_DECODER);
+    };
+  }
+
+  private static int size(ECPrivateKey key) {
+    return key.getParams().getCurve().getField().getFieldSize();
   }
 
   /** The template that describes the key best. Tink has none for most sizes of keys. */
@@ -156,14 +155,14 @@ final class ImportedJwtKey {
     int bits = Integer.parseInt(algorithm.substring(2));
     JwtKeyConverter converter = new JwtKeyConverter(bits, key.kid());
     try {
-      if (key.material() instanceof ECPrivateKey ec) {
-        return converter.ecdsa(ec);
-      }
-      if (key.material() instanceof RSAPrivateCrtKey rsa) {
-        requireSize(rsa.getModulus().bitLength());
-        return algorithm.startsWith("PS") ? converter.pss(rsa) : converter.pkcs1(rsa);
-      }
-      return converter.hmac(Objects.requireNonNull(key.material().getEncoded()));
+      return switch (key.material()) {
+        case ECPrivateKey ec -> converter.ecdsa(ec);
+        case RSAPrivateCrtKey rsa -> {
+          requireSize(rsa.getModulus().bitLength());
+          yield algorithm.startsWith("PS") ? converter.pss(rsa) : converter.pkcs1(rsa);
+        }
+        default -> converter.hmac(Objects.requireNonNull(key.material().getEncoded()));
+      };
     } catch (GeneralSecurityException | ArithmeticException | ProviderException ex) {
       throw source.refuse(
           "contains a key that Tink rejects for " + algorithm,

@@ -77,18 +77,13 @@ public final class TokenKey {
   }
 
   private static Optional<String> algorithm(Parameters parameters) {
-    if (parameters instanceof JwtHmacParameters hmac) {
-      return Optional.of(hmac.getAlgorithm().getStandardName());
-    }
-    if (parameters instanceof JwtEcdsaParameters ecdsa) {
-      return Optional.of(ecdsa.getAlgorithm().getStandardName());
-    }
-    if (parameters instanceof JwtRsaSsaPkcs1Parameters pkcs1) {
-      return Optional.of(pkcs1.getAlgorithm().getStandardName());
-    }
-    return parameters instanceof JwtRsaSsaPssParameters pss
-        ? Optional.of(pss.getAlgorithm().getStandardName())
-        : Optional.empty();
+    return switch (parameters) {
+      case JwtHmacParameters hmac -> Optional.of(hmac.getAlgorithm().getStandardName());
+      case JwtEcdsaParameters ecdsa -> Optional.of(ecdsa.getAlgorithm().getStandardName());
+      case JwtRsaSsaPkcs1Parameters pkcs1 -> Optional.of(pkcs1.getAlgorithm().getStandardName());
+      case JwtRsaSsaPssParameters pss -> Optional.of(pss.getAlgorithm().getStandardName());
+      default -> Optional.empty();
+    };
   }
 
   public long id() {
@@ -146,20 +141,16 @@ public final class TokenKey {
   }
 
   private PublicKeySign newSigner() throws GeneralSecurityException {
-    if (key instanceof JwtHmacKey secret) {
-      return mac(secret)::computeMac;
-    }
-    if (key instanceof JwtEcdsaPrivateKey ecdsa) {
-      return EcdsaSignJce.create(ecdsa.getEcdsaPrivateKey());
-    }
-    if (key instanceof JwtRsaSsaPkcs1PrivateKey pkcs1) {
-      return RsaSsaPkcs1SignJce.create(pkcs1.getRsaSsaPkcs1PrivateKey());
-    }
-    if (key instanceof JwtRsaSsaPssPrivateKey pss) {
-      return RsaSsaPssSignJce.create(pss.getRsaSsaPssPrivateKey());
-    }
-    throw new GeneralSecurityException(
-        "This application has only the public keys. Sign in the application that owns the keyset.");
+    return switch (key) {
+      case JwtHmacKey secret -> mac(secret)::computeMac;
+      case JwtEcdsaPrivateKey ecdsa -> EcdsaSignJce.create(ecdsa.getEcdsaPrivateKey());
+      case JwtRsaSsaPkcs1PrivateKey pkcs1 ->
+          RsaSsaPkcs1SignJce.create(pkcs1.getRsaSsaPkcs1PrivateKey());
+      case JwtRsaSsaPssPrivateKey pss -> RsaSsaPssSignJce.create(pss.getRsaSsaPssPrivateKey());
+      default ->
+          throw new GeneralSecurityException(
+              "This application has only the public keys. Sign in the application that owns the keyset.");
+    };
   }
 
   private PublicKeyVerify newVerifier() throws GeneralSecurityException {

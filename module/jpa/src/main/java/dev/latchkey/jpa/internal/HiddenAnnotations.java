@@ -161,16 +161,13 @@ final class HiddenAnnotations
   }
 
   private static Stream<?> elements(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map.values().stream();
-    }
-    if (value instanceof Optional<?> optional) {
-      return optional.stream();
-    }
-    if (value instanceof Object[] array) {
-      return Arrays.stream(array);
-    }
-    return value instanceof Collection<?> all ? all.stream() : Stream.empty();
+    return switch (value) {
+      case Map<?, ?> map -> map.values().stream();
+      case Optional<?> optional -> optional.stream();
+      case Object[] array -> Arrays.stream(array);
+      case Collection<?> all -> all.stream();
+      default -> Stream.empty();
+    };
   }
 
   /** The annotations of an entity are about its own table, and not about a copy of it. */

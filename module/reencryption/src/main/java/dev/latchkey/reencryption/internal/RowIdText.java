@@ -10,11 +10,10 @@ public final class RowIdText {
   private RowIdText() {}
 
   public static String of(Object id) {
-    if (id instanceof List<?> parts) {
-      return parts.stream().map(RowIdText::of).toList().toString();
-    }
-    return id instanceof byte[] bytes
-        ? "0x" + HexFormat.of().formatHex(bytes)
-        : Printable.name(String.valueOf(id));
+    return switch (id) {
+      case List<?> parts -> parts.stream().map(RowIdText::of).toList().toString();
+      case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
+      case null, default -> Printable.name(String.valueOf(id));
+    };
   }
 }

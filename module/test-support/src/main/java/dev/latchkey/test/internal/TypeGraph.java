@@ -92,28 +92,23 @@ public final class TypeGraph {
   }
 
   private static Stream<Class<?>> classes(Type type) {
-    if (type instanceof Class<?> raw) {
-      return Stream.of(raw.isArray() ? raw.getComponentType() : raw);
-    }
-    if (type instanceof ParameterizedType generic) {
-      return Stream.concat(
-          classes(generic.getRawType()),
-          Arrays.stream(generic.getActualTypeArguments()).flatMap(TypeGraph::classes));
-    }
-    if (type instanceof GenericArrayType array) {
-      return classes(array.getGenericComponentType());
-    }
-    if (type instanceof WildcardType wildcard) {
-      return Stream.of(wildcard.getUpperBounds(), wildcard.getLowerBounds())
-          .flatMap(Arrays::stream)
-          .flatMap(TypeGraph::classes);
-    }
-    if (type instanceof TypeVariable<?> variable) {
-      return Arrays.stream(variable.getBounds())
-          .filter(bound -> bound instanceof Class<?>)
-          .flatMap(TypeGraph::classes);
-    }
-    return Stream.empty();
+    return switch (type) {
+      case Class<?> raw -> Stream.of(raw.isArray() ? raw.getComponentType() : raw);
+      case ParameterizedType generic ->
+          Stream.concat(
+              classes(generic.getRawType()),
+              Arrays.stream(generic.getActualTypeArguments()).flatMap(TypeGraph::classes));
+      case GenericArrayType array -> classes(array.getGenericComponentType());
+      case WildcardType wildcard ->
+          Stream.of(wildcard.getUpperBounds(), wildcard.getLowerBounds())
+              .flatMap(Arrays::stream)
+              .flatMap(TypeGraph::classes);
+      case TypeVariable<?> variable ->
+          Arrays.stream(variable.getBounds())
+              .filter(bound -> bound instanceof Class<?>)
+              .flatMap(TypeGraph::classes);
+      case null, default -> Stream.empty();
+    };
   }
 
   /**

@@ -170,20 +170,19 @@ public final class SqlGuard implements MethodInterceptor {
 
     /** A converter may turn any other object into a ciphertext. */
     private boolean isPlaintext(@Nullable Object given) {
-      if (given instanceof Collection<?> members) {
-        return members.stream().anyMatch(this::isPlaintext);
-      }
-      if (given instanceof byte[] bytes) {
-        return column.declared.cipher().isPlaintext(bytes, StoredForm.BYTES);
-      }
-      if (given instanceof CharSequence text) {
-        byte[] bytes = text.toString().replaceFirst("^\\^", "").getBytes(UTF_8);
-        return column.declared.cipher().isPlaintext(bytes, StoredForm.TEXT);
-      }
-      return given != null
-          && (given.getClass().isArray()
-              ? isPlaintext(CollectionUtils.arrayToList(given))
-              : BeanUtils.isSimpleValueType(given.getClass()));
+      return switch (given) {
+        case null -> false;
+        case Collection<?> members -> members.stream().anyMatch(this::isPlaintext);
+        case byte[] bytes -> column.declared.cipher().isPlaintext(bytes, StoredForm.BYTES);
+        case CharSequence text -> {
+          byte[] bytes = text.toString().replaceFirst("^\\^", "").getBytes(UTF_8);
+          yield column.declared.cipher().isPlaintext(bytes, StoredForm.TEXT);
+        }
+        default ->
+            given.getClass().isArray()
+                ? isPlaintext(CollectionUtils.arrayToList(given))
+                : BeanUtils.isSimpleValueType(given.getClass());
+      };
     }
   }
 }

@@ -41,42 +41,32 @@ record SqlTimes(Conventions conventions) {
   /** Formats a date or time; returns null for another type. */
   @Nullable String write(Class<?> type, Object value) {
     ZoneId jdbc = conventions.timestamps();
-    if (value instanceof LocalDate date) {
-      return date.toString();
-    }
-    if (value instanceof LocalTime time) {
-      return jdbc == null
-          ? text(time)
-          : timestamp(Timestamp.valueOf(time.atDate(LocalDate.EPOCH)), TIME);
-    }
-    if (value instanceof LocalDateTime time) {
-      return jdbc == null ? text(time) : timestamp(Timestamp.valueOf(time), DATE + " " + TIME);
-    }
-    if (value instanceof Instant instant) {
-      return zoned(
-          instant.atOffset(ZoneOffset.UTC), conventions.requireWritten().instantsWithoutOffset());
-    }
-    if (value instanceof OffsetDateTime time) {
-      return zoned(time, conventions.requireWritten().timesWithoutOffset());
-    }
-    if (value instanceof ZonedDateTime time) {
-      return zoned(time.toOffsetDateTime(), conventions.requireWritten().timesWithoutOffset());
-    }
-    if (value instanceof OffsetTime time) {
-      return text(time.toLocalTime()) + OFFSET.format(time);
-    }
-    if (value instanceof Calendar calendar) {
-      return timestamp(new Timestamp(calendar.getTimeInMillis()), DATE + " " + TIME);
-    }
-    if (!(value instanceof Date date)) {
-      return null;
-    }
-    if (type == java.sql.Date.class) {
-      return new SimpleDateFormat(DATE, Locale.ROOT).format(date);
-    }
-    return timestamp(
-        date instanceof Timestamp exact ? exact : new Timestamp(date.getTime()),
-        type == Time.class ? TIME : DATE + " " + TIME);
+    return switch (value) {
+      case LocalDate date -> date.toString();
+      case LocalTime time ->
+          jdbc == null
+              ? text(time)
+              : timestamp(Timestamp.valueOf(time.atDate(LocalDate.EPOCH)), TIME);
+      case LocalDateTime time ->
+          jdbc == null ? text(time) : timestamp(Timestamp.valueOf(time), DATE + " " + TIME);
+      case Instant instant ->
+          zoned(
+              instant.atOffset(ZoneOffset.UTC),
+              conventions.requireWritten().instantsWithoutOffset());
+      case OffsetDateTime time -> zoned(time, conventions.requireWritten().timesWithoutOffset());
+      case ZonedDateTime time ->
+          zoned(time.toOffsetDateTime(), conventions.requireWritten().timesWithoutOffset());
+      case OffsetTime time -> text(time.toLocalTime()) + OFFSET.format(time);
+      case Calendar calendar ->
+          timestamp(new Timestamp(calendar.getTimeInMillis()), DATE + " " + TIME);
+      case Date date when type == java.sql.Date.class ->
+          new SimpleDateFormat(DATE, Locale.ROOT).format(date);
+      case Date date ->
+          timestamp(
+              date instanceof Timestamp exact ? exact : new Timestamp(date.getTime()),
+              type == Time.class ? TIME : DATE + " " + TIME);
+      case null, default -> null;
+    };
   }
 
   /**

@@ -78,11 +78,12 @@ final class ConverterStartup {
   /** The messages of the causes may contain the old key. */
   private static String reason(Throwable failure) {
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-    if (cause instanceof PlaceholderResolutionException missing) {
-      return "the property %s is not set".formatted(missing.getPlaceholder());
-    }
-    return cause instanceof NoSuchBeanDefinitionException || cause instanceof LatchkeyException
-        ? String.valueOf(cause.getMessage())
-        : cause.getClass().getName();
+    return switch (cause) {
+      case PlaceholderResolutionException missing ->
+          "the property %s is not set".formatted(missing.getPlaceholder());
+      case NoSuchBeanDefinitionException _, LatchkeyException _ ->
+          String.valueOf(cause.getMessage());
+      default -> cause.getClass().getName();
+    };
   }
 }

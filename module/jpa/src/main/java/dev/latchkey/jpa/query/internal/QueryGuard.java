@@ -172,13 +172,14 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   /** The arguments of constructors and the items of tuples, each of which has a position. */
   private static Stream<SqmSelectableNode<?>> flatten(SqmSelectableNode<?> node) {
-    if (node instanceof SqmDynamicInstantiation<?> instantiation) {
-      return instantiation.getArguments().stream()
-          .flatMap(argument -> flatten(argument.getSelectableNode()));
-    }
-    return node instanceof SqmJpaCompoundSelection<?> tuple
-        ? tuple.getSelectionItems().stream().flatMap(QueryGuard::flatten)
-        : Stream.of(node);
+    return switch (node) {
+      case SqmDynamicInstantiation<?> instantiation ->
+          instantiation.getArguments().stream()
+              .flatMap(argument -> flatten(argument.getSelectableNode()));
+      case SqmJpaCompoundSelection<?> tuple ->
+          tuple.getSelectionItems().stream().flatMap(QueryGuard::flatten);
+      case null, default -> Stream.of(node);
+    };
   }
 
   private void select(SqmSelectableNode<?> node) {

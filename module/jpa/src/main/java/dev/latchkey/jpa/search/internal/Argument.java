@@ -30,22 +30,18 @@ record Argument(Source source, LetterCase letterCase) {
     if (value == null || type.isInstance(value)) {
       return value;
     }
-    if (value instanceof Number number && NumberUtils.STANDARD_NUMBER_TYPES.contains(type)) {
-      return number(number, type.asSubclass(Number.class));
-    }
-    if (value instanceof Character && type == String.class) {
-      return value.toString();
-    }
-    if (value instanceof String text && text.length() == 1 && type == Character.class) {
-      return text.charAt(0);
-    }
-    if (value instanceof java.sql.Date date && type == LocalDate.class) {
-      return date.toLocalDate();
-    }
-    throw new LatchkeyException(
-        "%s is encrypted: a query cannot convert a %s to its type"
-            .formatted(attribute, value.getClass().getSimpleName()),
-        "Pass a %s.".formatted(type.getSimpleName()));
+    return switch (value) {
+      case Number number when NumberUtils.STANDARD_NUMBER_TYPES.contains(type) ->
+          number(number, type.asSubclass(Number.class));
+      case Character _ when type == String.class -> value.toString();
+      case String text when text.length() == 1 && type == Character.class -> text.charAt(0);
+      case java.sql.Date date when type == LocalDate.class -> date.toLocalDate();
+      default ->
+          throw new LatchkeyException(
+              "%s is encrypted: a query cannot convert a %s to its type"
+                  .formatted(attribute, value.getClass().getSimpleName()),
+              "Pass a %s.".formatted(type.getSimpleName()));
+    };
   }
 
   private static Object number(Number value, Class<? extends Number> type) {

@@ -88,12 +88,11 @@ final class Parameters {
   }
 
   private static @Nullable Object literal(SqmTypedNode<?> node) {
-    if (node instanceof SqmEnumLiteral<?> constant) {
-      return constant.getEnumValue();
-    }
-    return node instanceof SqmFieldLiteral<?> field
-        ? field.getValue()
-        : ((SqmLiteral<?>) node).getLiteralValue();
+    return switch (node) {
+      case SqmEnumLiteral<?> constant -> constant.getEnumValue();
+      case SqmFieldLiteral<?> field -> field.getValue();
+      default -> ((SqmLiteral<?>) node).getLiteralValue();
+    };
   }
 
   /** Gives the parameters of a term the type that an attribute would have without encryption. */
