@@ -43,7 +43,7 @@ final class ServerConnectionException extends IOException {
   static @Nullable Throwable insteadOf(@Nullable Throwable cause, String message) {
     List<Throwable> chain =
         Stream.iterate(cause, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
-    String root = chain.isEmpty() ? message : chain.get(chain.size() - 1).getMessage();
+    String root = chain.isEmpty() ? message : chain.getLast().getMessage();
     boolean isMisread =
         chain.stream().anyMatch(each -> TYPES.contains(each.getClass().getSimpleName()))
             || PHRASES.stream().anyMatch(String.valueOf(root).toLowerCase(Locale.ROOT)::contains);

@@ -1,8 +1,6 @@
 package dev.latchkey.store;
 
 import io.micrometer.observation.ObservationRegistry;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +65,7 @@ public final class Connections implements AutoCloseable {
   /** Closes what was opened last first. */
   @Override
   public synchronized void close() {
-    List<Connection> last = new ArrayList<>(open.values());
-    Collections.reverse(last);
+    List<Connection> last = all().reversed();
     open.clear();
     last.forEach(Connection::close);
   }

@@ -110,9 +110,7 @@ final class FailureCause {
             () ->
                 Report.error(
                     ExitCode.FAILED,
-                    "The application failed with "
-                        + causes.get(causes.size() - 1).getClass().getName()
-                        + where,
+                    "The application failed with " + causes.getLast().getClass().getName() + where,
                     "See the log for the cause. An action needs the same configuration and servers as the deployed application."));
   }
 

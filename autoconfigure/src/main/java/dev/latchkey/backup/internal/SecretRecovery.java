@@ -67,8 +67,7 @@ record SecretRecovery(SecretSource store, Set<String> replaced) {
                 merge.text(),
                 writes.isEmpty() ? "" : " Pinned versions get their old numbers.");
     Map<String, @Nullable Object> fields = merge.fields.values();
-    if (!fields.isEmpty()
-        && !areSame(fields, writes.isEmpty() ? held : writes.get(writes.size() - 1))) {
+    if (!fields.isEmpty() && !areSame(fields, writes.isEmpty() ? held : writes.getLast())) {
       writes.add(fields);
     }
     List<Caution> cautions = pinned.cautions(store, path, newest, newest + writes.size());

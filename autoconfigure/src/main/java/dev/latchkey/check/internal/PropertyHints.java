@@ -75,8 +75,7 @@ record PropertyHints(KnownProperties known) {
     return Stream.concat(
             Stream.of(unnamed).filter(known::contains),
             MAIN.stream()
-                .flatMap(
-                    last -> below.stream().filter(each -> each.get(each.size() - 1).equals(last))))
+                .flatMap(last -> below.stream().filter(each -> each.getLast().equals(last))))
         .findFirst()
         .map(line -> text(line) + "=" + (isPublic(value) ? value : "…"))
         .orElseGet(

@@ -90,7 +90,7 @@ final class PathChanges {
           }
         });
     if (untried.size() > 1) {
-      attempts.add(0, untried);
+      attempts.addFirst(untried);
     }
     return attempts;
   }

@@ -23,7 +23,7 @@ public final class MemorySecretSource implements SecretSource {
       return Optional.empty();
     }
     if (version == null) {
-      return Optional.of(versions.get(versions.size() - 1));
+      return Optional.of(versions.getLast());
     }
     long number = version.matches("\\d{1,18}") ? Long.parseLong(version) : 0;
     if (number < 1 || number > versions.size()) {

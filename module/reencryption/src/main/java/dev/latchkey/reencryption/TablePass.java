@@ -144,7 +144,7 @@ final class TablePass<I> {
     for (Member<I> each : members) {
       attempt(each, () -> takeTurn(each, rows));
     }
-    members.forEach(each -> each.run.advanceTo(rows.get(rows.size() - 1).id));
+    members.forEach(each -> each.run.advanceTo(rows.getLast().id));
   }
 
   private void attempt(Member<I> member, Runnable step) {

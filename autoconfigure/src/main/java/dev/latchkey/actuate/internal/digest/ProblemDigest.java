@@ -179,7 +179,7 @@ public record ProblemDigest(Map<String, Keyset> keysets, PageText text) {
 
   /** Leaves the commands and risks to the last entry, and also the advice that it repeats. */
   private static List<DigestEntry> sharing(List<DigestEntry> entries, List<String> block) {
-    DigestEntry last = entries.get(entries.size() - 1);
+    DigestEntry last = entries.getLast();
     Remedy shared = last.remedy();
     List<DigestEntry> shown = new ArrayList<>();
     for (DigestEntry each : entries.subList(0, entries.size() - 1)) {

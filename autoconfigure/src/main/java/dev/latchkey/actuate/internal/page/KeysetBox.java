@@ -19,7 +19,6 @@ import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
   Markup draw() {
-    List<RotationDescriptor.Key> keys = new ArrayList<>(keyset.keys());
-    Collections.reverse(keys);
+    List<RotationDescriptor.Key> keys = new ArrayList<>(keyset.keys().reversed());
     List<RotationDescriptor.Key> destroyed = keys.stream().filter(KeysetBox::isGone).toList();
     keys.removeAll(destroyed);
     TimeLine line = TimeLine.of(keys, keyset.next().at(), text.now());

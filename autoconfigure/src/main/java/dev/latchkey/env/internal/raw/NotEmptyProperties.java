@@ -67,8 +67,8 @@ public final class NotEmptyProperties {
     }
     return Optional.of(
         resolution.references().isEmpty()
-            ? resolution.values().get(resolution.values().size() - 1).origin()
-            : resolution.references().get(0));
+            ? resolution.values().getLast().origin()
+            : resolution.references().getFirst());
   }
 
   /** The references that these properties need once no variable hides them. */

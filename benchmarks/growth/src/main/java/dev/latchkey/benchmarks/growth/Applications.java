@@ -11,8 +11,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,9 +139,7 @@ final class Applications implements AutoCloseable {
 
   @Override
   public void close() {
-    List<Closeable> running = new ArrayList<>(shared.values());
-    Collections.reverse(running);
-    for (Closeable each : running) {
+    for (Closeable each : List.copyOf(shared.values()).reversed()) {
       try {
         each.close();
       } catch (IOException ex) {

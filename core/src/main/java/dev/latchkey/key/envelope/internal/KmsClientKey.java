@@ -214,7 +214,7 @@ final class KmsClientKey {
         .flatMap(each -> STATUS.matcher(String.valueOf(each.getMessage())).results())
         .map(MatchResult::group)
         .findFirst()
-        .orElse(causes.get(causes.size() - 1).getClass().getSimpleName());
+        .orElse(causes.getLast().getClass().getSimpleName());
   }
 
   private StoreUnavailableException unavailable(String attempt, Exception failure) {

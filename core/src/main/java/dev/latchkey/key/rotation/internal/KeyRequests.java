@@ -189,7 +189,7 @@ record KeyRequests(
               + RotationEvents.text(ex));
     }
     if (promotes && !keyset.metadata().active().compromised()) {
-      notes.add(0, PromotionRule.RISK);
+      notes.addFirst(PromotionRule.RISK);
     }
     return Stream.concat(
             risks.stream(), notes.stream().map(Text::valueOf).map(Subject.keyset(name())::before))

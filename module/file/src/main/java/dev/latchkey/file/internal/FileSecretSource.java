@@ -50,7 +50,7 @@ final class FileSecretSource implements SecretSource {
     if (versions.isEmpty()) {
       return Optional.empty();
     }
-    Secret newest = versions.get(versions.size() - 1);
+    Secret newest = versions.getLast();
     if (version == null) {
       return Optional.of(value(path, newest));
     }
@@ -67,7 +67,7 @@ final class FileSecretSource implements SecretSource {
     file.update(
         contents -> {
           List<Secret> versions = contents.versions(path);
-          long version = versions.isEmpty() ? 0 : versions.get(versions.size() - 1).version();
+          long version = versions.isEmpty() ? 0 : versions.getLast().version();
           if (version != expectedVersion) {
             throw new WriteConflictException(path, expectedVersion);
           }

@@ -81,7 +81,7 @@ public final class ClockTrust {
         notice(gap, Duration.between(later, now));
       }
     }
-    Duration since = Duration.between(stored.get(stored.size() - 1), now);
+    Duration since = Duration.between(stored.getLast(), now);
     if (since.isNegative() || (longestGap != null && since.compareTo(longestGap) > 0)) {
       notice(since, Duration.ZERO);
     }

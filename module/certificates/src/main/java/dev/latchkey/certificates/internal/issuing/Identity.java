@@ -75,7 +75,7 @@ public final class Identity {
   public List<X509Certificate> cas(List<X509Certificate> known) {
     List<X509Certificate> above =
         CertificatePath.of(
-            chain.get(chain.size() - 1),
+            chain.getLast(),
             known.stream().sorted(Comparator.comparing(X509::end).reversed()).toList());
     return Stream.concat(cas().stream(), above.stream().skip(1)).toList();
   }

@@ -49,7 +49,7 @@ public final class TableGroups {
         if (groups.areFoundInDatabase()) {
           shared.add(groups);
           found.add(new ArrayList<>());
-          all.put(each.on(route), found.get(found.size() - 1));
+          all.put(each.on(route), found.getLast());
         }
       }
       if (shared.size() < 2) {

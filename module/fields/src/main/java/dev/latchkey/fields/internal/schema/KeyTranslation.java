@@ -176,10 +176,8 @@ record KeyTranslation(List<Column> columns, List<Generated> generated, boolean a
   /** Replaces generated columns with their expressions, which may name only earlier ones. */
   String inlined(String expression) {
     String text = expression;
-    for (int i = generated.size() - 1; i >= 0; i--) {
-      text =
-          CatalogExpressions.replaced(
-              text, generated.get(i).name(), "(" + generated.get(i).expression() + ")");
+    for (var each : generated.reversed()) {
+      text = CatalogExpressions.replaced(text, each.name(), "(" + each.expression() + ")");
     }
     return text;
   }

@@ -81,7 +81,7 @@ public final class DoubtfulRows {
     if (place < REACH) {
       place++;
     } else {
-      window.remove(0);
+      window.removeFirst();
     }
   }
 

@@ -93,12 +93,12 @@ public final class ListenerOrder {
     private End current() {
       List<L> all = listeners(group);
       End known = end;
-      return known.listener.equals(all.get(all.size() - 1)) ? known : moveToTheEnd();
+      return known.listener.equals(all.getLast()) ? known : moveToTheEnd();
     }
 
     private synchronized End moveToTheEnd() {
       List<L> all = listeners(group);
-      L last = all.get(all.size() - 1);
+      L last = all.getLast();
       End moved = end;
       if (!moved.listener.equals(last)) {
         moved = new End(event -> fire.test(last, event));

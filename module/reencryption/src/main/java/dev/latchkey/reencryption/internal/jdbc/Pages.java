@@ -199,7 +199,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       requireDistinct(rows);
     }
     rows.subList(size, rows.size()).clear();
-    I end = rows.isEmpty() ? last : rows.get(rows.size() - 1).id();
+    I end = rows.isEmpty() ? last : rows.getLast().id();
     if (!sql.isKeyless()) {
       requireNoneSkipped(rows, connection);
     } else if (following != null) {
@@ -283,7 +283,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
         Reader<I> reader = readers.of(row);
         long bytes = 0;
         while (bytes < mostBytes && row.next()) {
-          bytes += rows.isEmpty() ? 0 : rows.get(rows.size() - 1).size();
+          bytes += rows.isEmpty() ? 0 : rows.getLast().size();
           rows.add(reader.read(id.read(row, idIndex)));
         }
       }

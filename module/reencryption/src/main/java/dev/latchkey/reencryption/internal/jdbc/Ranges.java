@@ -180,10 +180,10 @@ public final class Ranges<I> {
   private Range nextRange(int rows, Connection connection) throws SQLException {
     Dialect dialect = Dialects.of(connection);
     List<Span> spans = new ArrayList<>(remaining.isEmpty() ? allRows(dialect) : remaining);
-    Span span = spans.remove(0);
+    Span span = spans.removeFirst();
     Optional<I> end = first(column.sql().idAfter(rows - 1, span, dialect), span.rows(), connection);
     spans.addAll(0, end.map(id::values).map(span::dividedAt).orElse(List.of(span)));
-    Filter range = spans.remove(0).rows();
+    Filter range = spans.removeFirst().rows();
     if (end.isPresent() && span.open().size() == 1) {
       return new Range(range, rows, spans);
     }

@@ -146,7 +146,7 @@ public final class CatalogEntry {
 
   /** The last object on the way to the rows; null if the catalog does not have the name. */
   public @Nullable Relation origin() {
-    return path.isEmpty() ? null : path.get(path.size() - 1).column.table();
+    return path.isEmpty() ? null : path.getLast().column.table();
   }
 
   /** The tables of the same name in all schemas of the server, by their qualified names. */

@@ -324,7 +324,7 @@ public class Ddl {
     for (Change change :
         changes.stream().distinct().sorted(Comparator.comparing(Change::phase)).toList()) {
       if (open != null && open.equals(change.table())) {
-        statements.add(statements.remove(statements.size() - 1) + ", " + change.text());
+        statements.add(statements.removeLast() + ", " + change.text());
       } else {
         open = change.table();
         statements.add((open == null ? "" : "alter table " + open + " ") + change.text());

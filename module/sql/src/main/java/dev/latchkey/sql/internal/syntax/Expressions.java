@@ -123,7 +123,7 @@ public final class Expressions {
     if (operators.isEmpty()) {
       return arithmetic(sql);
     }
-    int at = operators.get(operators.size() - 1);
+    int at = operators.getLast();
     Sql left = sql.before(sql.at(at - 1).is("not") ? at - 1 : at);
     Sql right = sql.from(sql.at(at + 1).is("not", "to") ? at + 2 : at + 1);
     if (sql.at(at).is("is") && right.only().is("null")) {

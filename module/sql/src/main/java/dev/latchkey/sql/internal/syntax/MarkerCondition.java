@@ -57,8 +57,8 @@ record MarkerCondition(Predicate<Token> column) {
     if (sql.isCallOf("starts_with", "regexp_like")) {
       List<Sql> arguments = sql.inside(1).split(",");
       return matches(
-          arguments.get(0),
-          arguments.get(arguments.size() - 1),
+          arguments.getFirst(),
+          arguments.getLast(),
           sql.isCallOf("starts_with") ? MARKER : "^" + MARKER);
     }
     int at =

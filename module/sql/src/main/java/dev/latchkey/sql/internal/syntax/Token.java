@@ -56,7 +56,7 @@ public record Token(Kind kind, int start, String text, List<String> parts, List<
 
   /** The last part of a name, or the content of a literal; otherwise empty. */
   public String name() {
-    return parts.isEmpty() ? "" : parts.get(parts.size() - 1);
+    return parts.isEmpty() ? "" : parts.getLast();
   }
 
   /** The part before the last one of a name; empty if the name is not qualified. */

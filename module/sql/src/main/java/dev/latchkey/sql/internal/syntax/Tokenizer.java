@@ -58,7 +58,7 @@ final class Tokenizer {
     require(depth <= DEEPEST);
     List<Token> tokens = new ArrayList<>();
     for (skipSpace(); at < source.length() && !isAt(")") && !isAt("]"); skipSpace()) {
-      tokens.add(next(tokens.isEmpty() ? Token.END : tokens.get(tokens.size() - 1), depth));
+      tokens.add(next(tokens.isEmpty() ? Token.END : tokens.getLast(), depth));
     }
     return List.copyOf(tokens);
   }
