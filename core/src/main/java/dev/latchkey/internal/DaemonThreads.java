@@ -3,7 +3,6 @@ package dev.latchkey.internal;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Threads that do not keep the JVM alive. */
 public final class DaemonThreads {
@@ -11,12 +10,7 @@ public final class DaemonThreads {
   private DaemonThreads() {}
 
   public static ThreadFactory named(String prefix) {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, prefix + "-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
+    return Thread.ofPlatform().daemon().name(prefix + "-", 1).factory();
   }
 
   /** Runs tasks on threads that end when idle. */

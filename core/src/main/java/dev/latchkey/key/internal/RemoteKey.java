@@ -84,7 +84,7 @@ public final class RemoteKey extends Key implements PrivateKey {
       return der;
     }
     try {
-      return EllipticCurves.ecdsaDer2Ieee(der, 2 * ((inKms.algorithm().keySize() + 7) / 8));
+      return EllipticCurves.ecdsaDer2Ieee(der, 2 * Math.ceilDiv(inKms.algorithm().keySize(), 8));
     } catch (IndexOutOfBoundsException ex) {
       throw new GeneralSecurityException("The signature is longer than those of the curve", ex);
     }

@@ -166,6 +166,6 @@ final class VerificationKey {
   }
 
   private int keyBytes() {
-    return (algorithm.keySize() + 7) / 8;
+    return Math.ceilDiv(algorithm.keySize(), 8);
   }
 }

@@ -165,7 +165,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   @Override
   public void advance() throws InterruptedException {
-    long millis = Math.max(1, Math.min(heartbeat.toMillis(), ATTENDED_INTERVAL.toMillis()));
+    long millis = Math.clamp(heartbeat.toMillis(), 1, ATTENDED_INTERVAL.toMillis());
     Thread thread = worker;
     if (thread != null && failure == null) {
       thread.join(millis);

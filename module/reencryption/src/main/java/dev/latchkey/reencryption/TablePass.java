@@ -105,7 +105,7 @@ final class TablePass<I> {
         if (page.isEmpty()) {
           return leader.run.end(true);
         }
-        int size = 1 + (page.size() - 1) / (1 + (page.size() - 1) / most); // all about equal
+        int size = Math.ceilDiv(page.size(), Math.ceilDiv(page.size(), most)); // all about equal
         for (int from = 0; from < page.size() && continues(); from += size) {
           write(page.subList(from, Math.min(page.size(), from + size)));
           listener.accept(leader.run.progress(false));

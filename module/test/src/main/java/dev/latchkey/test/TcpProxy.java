@@ -135,9 +135,7 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private static void start(Runnable run) {
-    Thread thread = new Thread(run, "tcp proxy");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("tcp proxy").start(run);
   }
 
   private static void close(Closeable closeable) {

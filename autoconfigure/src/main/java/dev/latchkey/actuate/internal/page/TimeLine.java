@@ -109,7 +109,7 @@ record TimeLine(Instant from, Instant to, Instant now) {
   private double x(Instant time) {
     double share =
         (double) Duration.between(from, time).toMillis() / Duration.between(from, to).toMillis();
-    return WIDTH * Math.min(1, Math.max(0, share));
+    return WIDTH * Math.clamp(share, 0, 1);
   }
 
   /**
@@ -131,7 +131,7 @@ record TimeLine(Instant from, Instant to, Instant now) {
         List.of(
             Markup.of(
                 "<rect class=\"%s\" width=\"%s\" height=\"10\">%s</rect>",
-                type, Math.round(WIDTH * Math.min(1, Math.max(0, share))), change)));
+                type, Math.round(WIDTH * Math.clamp(share, 0, 1)), change)));
   }
 
   private static Markup svg(List<Markup> bars) {

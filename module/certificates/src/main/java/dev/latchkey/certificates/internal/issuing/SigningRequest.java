@@ -64,7 +64,7 @@ public final class SigningRequest {
               .formatted(request.name(), signer),
           "Check that no proxy or cache answers in place of the server.");
     }
-    if (identity.lifetime().isNegative() || identity.lifetime().isZero()) {
+    if (!identity.lifetime().isPositive()) {
       throw new LatchkeyException(
           "Certificate %s: %s returned a certificate that has expired"
               .formatted(request.name(), signer),

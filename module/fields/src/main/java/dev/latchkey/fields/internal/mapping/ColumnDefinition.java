@@ -41,9 +41,8 @@ public final class ColumnDefinition {
 
   /** The size of a column for the ciphertexts of so many bytes of plaintext, with any template. */
   public static long sizeFor(long plaintextBytes, StoredForm form) {
-    return Math.min(
-        ColumnShape.UNLIMITED,
-        Math.max(SMALLEST, form.size(plaintextBytes + StoredForm.MOST_OVERHEAD)));
+    return Math.clamp(
+        form.size(plaintextBytes + StoredForm.MOST_OVERHEAD), SMALLEST, ColumnShape.UNLIMITED);
   }
 
   public ColumnShape shape() {

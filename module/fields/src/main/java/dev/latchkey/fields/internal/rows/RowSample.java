@@ -73,7 +73,7 @@ public final class RowSample {
           of(
               column,
               column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL,
-              Math.max(FEW, Math.min(MORE, MOST_BYTES / first.longest)),
+              Math.clamp(MOST_BYTES / first.longest, FEW, MORE),
               among,
               hasTenants,
               connection);

@@ -21,7 +21,7 @@ record TextHeads(Text text, byte[] prefix, int length, String rest) {
 
   /** The heads of marked text with a prefix: several if the last character has further bits. */
   static List<String> marked(String marker, byte[] prefix) {
-    int length = (prefix.length * 8 + 5) / 6;
+    int length = Math.ceilDiv(prefix.length * 8, 6);
     return IntStream.range(0, 256)
         .mapToObj(next -> Base64.getEncoder().encodeToString(sample(prefix, next, SAMPLE_LENGTH)))
         .map(encoded -> marker + encoded.substring(0, length))

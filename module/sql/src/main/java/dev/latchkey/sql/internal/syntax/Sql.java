@@ -53,7 +53,7 @@ public record Sql(String source, List<Token> tokens) {
   }
 
   public Sql before(int end) {
-    return new Sql(source, tokens.subList(0, Math.max(0, Math.min(end, size()))));
+    return new Sql(source, tokens.subList(0, Math.clamp(end, 0, size())));
   }
 
   /** The content of a group. */
