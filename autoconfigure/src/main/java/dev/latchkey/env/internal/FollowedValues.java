@@ -41,9 +41,7 @@ final class FollowedValues {
   private volatile Map<SecretReference, LookupVersion> later = Map.of();
 
   /** The versions that a thread sees during a trial. */
-  @SuppressWarnings("ThreadLocalUsage") // one for each application, and empty between trials
-  private final ThreadLocal<@Nullable Map<SecretReference, LookupVersion>> tried =
-      new ThreadLocal<>();
+  private final ScopedValue<Map<SecretReference, LookupVersion>> tried = ScopedValue.newInstance();
 
   FollowedValues(
       StartupReader reader,
@@ -111,8 +109,7 @@ final class FollowedValues {
   }
 
   private Map<SecretReference, LookupVersion> visible() {
-    Map<SecretReference, LookupVersion> trial = tried.get();
-    return trial != null ? trial : requests.pinned(later);
+    return tried.isBound() ? tried.get() : requests.pinned(later);
   }
 
   void missed(String property) {
@@ -209,12 +206,7 @@ final class FollowedValues {
 
   /** Runs a task that sees the given versions, while other threads see the current versions. */
   void tryWith(Map<SecretReference, LookupVersion> versions, Runnable task) {
-    tried.set(versions);
-    try {
-      task.run();
-    } finally {
-      tried.remove();
-    }
+    ScopedValue.where(tried, versions).run(task);
   }
 
   /** Returns the properties that would change with the given versions. */

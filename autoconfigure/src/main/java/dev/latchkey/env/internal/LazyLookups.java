@@ -37,7 +37,7 @@ final class LazyLookups {
   private final Function<String, SecretSource> sources;
   private final Map<String, SecretLookups> lookups = new ConcurrentHashMap<>();
   private final ThreadFactory threads = DaemonThreads.named("latchkey-lookups");
-  private final ThreadLocal<Boolean> inSource = ThreadLocal.withInitial(() -> false);
+  private final ScopedValue<Boolean> inSource = ScopedValue.newInstance();
   private final Set<String> opening = new HashSet<>();
   private final Set<SecretReference> examined = ConcurrentHashMap.newKeySet();
   private final LineBreaks lineBreaks = LineBreaks.logged();
@@ -100,15 +100,12 @@ final class LazyLookups {
    * and lookups in other sources: if that waited for all reads, it would wait for itself.
    */
   boolean isInSource() {
-    return inSource.get() || Thread.holdsLock(this);
+    return inSource.isBound() || Thread.holdsLock(this);
   }
 
-  /** Marks the thread of a task, which has no other work. */
+  /** Marks the thread of a task while the task runs. */
   private Runnable inSource(Runnable task) {
-    return () -> {
-      inSource.set(true);
-      task.run();
-    };
+    return () -> ScopedValue.where(inSource, true).run(task);
   }
 
   /** Reads paths in parallel, unless they are being read already, and returns failures. */

@@ -42,7 +42,7 @@ final class EncryptingConverter implements BeanPostProcessor {
   private final EncryptedDatabases databases;
   private final MappingContexts contexts = new MappingContexts();
   private final Map<Class<?>, Boolean> isAnnotated = new ConcurrentHashMap<>();
-  private final ThreadLocal<@Nullable WrittenRow> written = new ThreadLocal<>();
+  private final ScopedValue<WrittenRow> written = ScopedValue.newInstance();
 
   EncryptingConverter(EncryptedProperties properties, EncryptedDatabases databases) {
     this.properties = properties;
@@ -100,14 +100,10 @@ final class EncryptingConverter implements BeanPostProcessor {
     if (isAnnotated.computeIfAbsent(entity, EncryptingConverter::containsAnnotation)) {
       contexts.of(entity).ifPresent(context -> databases.of(strategy).use(entity, context));
     }
-    written.set(
+    WrittenRow row =
         new WrittenRow(
-            entity, call.getMethod().getName().startsWith("update"), () -> databases.of(strategy)));
-    try {
-      return call.proceed();
-    } finally {
-      written.remove();
-    }
+            entity, call.getMethod().getName().startsWith("update"), () -> databases.of(strategy));
+    return ScopedValue.where(written, row).call(call::proceed);
   }
 
   private static boolean containsAnnotation(Class<?> entity) {
@@ -121,10 +117,9 @@ final class EncryptingConverter implements BeanPostProcessor {
       case "getTargetSqlType" -> {
         RelationalPersistentProperty property = (RelationalPersistentProperty) arguments[0];
         if (property != null && property.isAnnotationPresent(Encrypted.class)) {
-          WrittenRow row = written.get();
           return new EncryptedType(
               EncryptedProperties.name(property),
-              row == null ? null : row.next(property, context, properties),
+              written.isBound() ? written.get().next(property, context, properties) : null,
               (SQLType) requireNonNull(call.proceed()));
         }
       }

@@ -40,7 +40,7 @@ public final class Holders implements BeanPostProcessor {
   private final ThreadLocal<@Nullable String> initializing = new ThreadLocal<>();
 
   /** The bean whose properties a thread binds again, or an empty name if no bean gets them. */
-  private final ThreadLocal<@Nullable String> binding = new ThreadLocal<>();
+  private final ScopedValue<String> binding = ScopedValue.newInstance();
 
   /** What each thread has read for the properties bean that Spring Cloud will initialize next. */
   private final Map<Thread, Map<SecretReference, Optional<String>>> forRebinder =
@@ -72,7 +72,7 @@ public final class Holders implements BeanPostProcessor {
    * @param creating the bean that it is creating, if any
    */
   public void got(SecretReference reference, Optional<String> text, @Nullable String creating) {
-    String rebound = binding.get();
+    String rebound = binding.isBound() ? binding.get() : null;
     CallSite site = NO_BEAN.equals(rebound) ? null : CallSite.current().orElse(null);
     if (site == null) {
       return;
@@ -105,8 +105,8 @@ public final class Holders implements BeanPostProcessor {
 
   /** Notes that a bean would read an imported property if it existed. */
   public void missed(String property, @Nullable String creating) {
-    String bean = creating != null ? creating : binding.get();
-    if (bean != null && !bean.equals(NO_BEAN) && CallSite.current().isPresent()) {
+    String bean = creating != null ? creating : binding.orElse(NO_BEAN);
+    if (!bean.equals(NO_BEAN) && CallSite.current().isPresent()) {
       missed.computeIfAbsent(property, key -> ConcurrentHashMap.newKeySet()).add(bean);
     }
   }
@@ -165,11 +165,9 @@ public final class Holders implements BeanPostProcessor {
   }
 
   private void runAs(String bean, Runnable task) {
-    binding.set(bean);
     try {
-      task.run();
+      ScopedValue.where(binding, bean).run(task);
     } finally {
-      binding.remove();
       initializing.remove();
     }
   }
