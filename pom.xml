@@ -102,7 +102,6 @@
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <spring-boot.rabbitmq-module>spring-boot-rabbitmq</spring-boot.rabbitmq-module>
     <hibernate-models.version>1.1.2</hibernate-models.version>
     <spring-vault.version>4.1.2</spring-vault.version>
     <tink.version>1.24.0</tink.version>

@@ -196,7 +196,7 @@
     <dependency>
       <!-- only for the metadata of its properties -->
       <groupId>org.springframework.boot</groupId>
-      <artifactId>${spring-boot.rabbitmq-module}</artifactId>
+      <artifactId>spring-boot-rabbitmq</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>${spring-boot.rabbitmq-module}</artifactId>
+      <artifactId>spring-boot-rabbitmq</artifactId>
       <optional>true</optional>
     </dependency>
   </dependencies>

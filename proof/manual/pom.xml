@@ -107,7 +107,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>${spring-boot.rabbitmq-module}</artifactId>
+      <artifactId>spring-boot-rabbitmq</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

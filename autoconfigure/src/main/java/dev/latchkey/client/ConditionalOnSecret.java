@@ -26,6 +26,9 @@ public @interface ConditionalOnSecret {
    */
   String value();
 
+  /** Lowest version of Spring Boot, if the client needs a later one than Latchkey does. */
+  String springBoot() default "";
+
   /** Classes of the library, and of Spring Boot's module for it. */
   String[] library() default {};
 

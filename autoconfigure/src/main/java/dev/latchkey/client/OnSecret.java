@@ -1,6 +1,7 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.client.ClientSecret.NamedSettings;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,14 @@ final class OnSecret implements Condition {
     String property = named(annotation.getString("value"), context.getEnvironment());
     if (property == null) {
       return false;
+    }
+    LibraryVersion found = LibraryVersion.ofSpringBoot();
+    LibraryVersion required = new LibraryVersion(annotation.getString("springBoot"));
+    if (found.isBefore(required)) {
+      throw new LatchkeyException(
+          "%s requires Spring Boot %s or later, found %s".formatted(property, required, found),
+          "Upgrade Spring Boot and use %s, or remove %s."
+              .formatted(annotation.getString("starter"), property));
     }
     Stream.of(annotation.getStringArray("library"))
         .filter(type -> !ClassUtils.isPresent(type, context.getClassLoader()))

@@ -7,7 +7,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.kafka.internal.KafkaLogins;
 import dev.latchkey.secret.RotatingSecret;
@@ -137,7 +136,6 @@ class KafkaSecretTests {
             });
   }
 
-  /** Before Spring Boot 4.2, these properties have no effect, and the admin is the bean. */
   @ParameterizedTest
   @CsvSource({"template, kafkaTemplate", "listener, kafkaListenerContainerFactory"})
   void connectsTheAdminOfTheTemplateAndOfListeners(String group, String bean) {
@@ -147,19 +145,13 @@ class KafkaSecretTests {
             "spring.kafka.%s.admin.operation-timeout=8s".formatted(group))
         .run(
             context -> {
-              boolean isSeparate =
-                  !LibraryVersion.ofSpringBoot().isBefore(new LibraryVersion("4.2"));
               KafkaAdmin admin =
-                  isSeparate
-                      ? (KafkaAdmin)
-                          new DirectFieldAccessor(context.getBean(bean))
-                              .getPropertyValue("kafkaAdmin")
-                      : context.getBean(KafkaAdmin.class);
+                  (KafkaAdmin)
+                      new DirectFieldAccessor(context.getBean(bean)).getPropertyValue("kafkaAdmin");
               assertThat(admin.getConfigurationProperties())
                   .containsKeys(RotatingCredentials.class.getName(), "sasl.jaas.config");
-              assertThat(admin.getConfigurationProperties().get("client.id"))
-                  .isEqualTo(isSeparate ? "separate" : null);
-              assertThat(admin.getOperationTimeout()).isEqualTo(isSeparate ? 8 : 30);
+              assertThat(admin.getConfigurationProperties().get("client.id")).isEqualTo("separate");
+              assertThat(admin.getOperationTimeout()).isEqualTo(8);
             });
   }
 

@@ -24,10 +24,12 @@ final class BrokerErrors {
     return Causes.of(failure)
         .anyMatch(
             each ->
-                each instanceof AmqpAuthenticationException
-                    || each instanceof AuthenticationFailureException
-                    || (each instanceof ShutdownSignalException signal
-                        && signal.getReason() instanceof AMQP.Connection.Close close
-                        && NO_PERMISSION.matcher(close.getReplyText()).matches()));
+                switch (each) {
+                  case AmqpAuthenticationException _, AuthenticationFailureException _ -> true;
+                  case ShutdownSignalException signal ->
+                      signal.getReason() instanceof AMQP.Connection.Close close
+                          && NO_PERMISSION.matcher(close.getReplyText()).matches();
+                  default -> false;
+                });
   }
 }

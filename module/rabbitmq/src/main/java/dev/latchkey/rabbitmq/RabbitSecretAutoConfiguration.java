@@ -13,13 +13,12 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.rabbitmq.autoconfigure.CachingConnectionFactoryConfigurer;
+import org.springframework.boot.rabbitmq.autoconfigure.ConnectionFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 
@@ -29,19 +28,18 @@ import org.springframework.context.annotation.Role;
  * @since 0.1
  */
 @AutoConfiguration(
-    afterName = {
-      BootRabbit.BEFORE_4_2 + "RabbitAutoConfiguration",
-      BootRabbit.SINCE_4_2 + "RabbitAutoConfiguration"
-    })
+    afterName = "org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
-@ConditionalOnSecret(RabbitSecretAutoConfiguration.SECRET)
+@ConditionalOnSecret(
+    value = "latchkey.rabbitmq.secret",
+    springBoot = "4.2",
+    library = {
+      "org.springframework.amqp.rabbit.connection.CachingConnectionFactory",
+      "org.springframework.boot.rabbitmq.autoconfigure.ConnectionFactoryCustomizer"
+    },
+    starter = "org.springframework.boot:spring-boot-starter-rabbitmq")
 @EnableConfigurationProperties(LatchkeyRabbitProperties.class)
 public final class RabbitSecretAutoConfiguration {
-
-  static final String SECRET = "latchkey.rabbitmq.secret";
-
-  private static final String LIBRARY =
-      "org.springframework.amqp.rabbit.connection.CachingConnectionFactory";
 
   private static final String TWIN = "latchkeyRabbitTwin";
 
@@ -55,22 +53,22 @@ public final class RabbitSecretAutoConfiguration {
   }
 
   @Bean
-  static BootRabbit.CustomizerFactory latchkeyRabbitCredentials(
+  static ConnectionFactoryCustomizer latchkeyRabbitCredentials(
       ObjectProvider<SecretClients> clients, ObjectProvider<RabbitSecretClient> client) {
-    return new BootRabbit.CustomizerFactory(
-        factory ->
-            clients.getObject().connect(client.getObject(), factory, RabbitSecretClient.BEAN));
+    return factory ->
+        clients.getObject().connect(client.getObject(), factory, RabbitSecretClient.BEAN);
   }
 
   @Bean(name = TWIN, defaultCandidate = false)
-  @ConditionalOnBean(name = RabbitSecretClient.BEAN)
-  @Conditional(OnConfigurer.class)
+  @ConditionalOnBean(
+      name = RabbitSecretClient.BEAN,
+      value = CachingConnectionFactoryConfigurer.class)
   CachingConnectionFactory latchkeyRabbitTwin(
       @Qualifier(RabbitSecretClient.BEAN) CachingConnectionFactory factory,
-      ConfigurableListableBeanFactory beans) {
+      CachingConnectionFactoryConfigurer configurer) {
     CachingConnectionFactory twin =
         new CachingConnectionFactory(factory.getRabbitConnectionFactory().clone());
-    BootRabbit.configure(twin, beans, beans.getBeanClassLoader());
+    configurer.configure(twin);
     return twin;
   }
 
@@ -108,37 +106,5 @@ public final class RabbitSecretAutoConfiguration {
     return Stream.of(beans.getBeanNamesForType(MessageListenerContainer.class, false, false))
         .filter(beans::containsSingleton)
         .map(name -> beans.getBean(name, MessageListenerContainer.class));
-  }
-
-  /** Fails startup with the name of the starter that Spring Boot has before 4.2. */
-  @Configuration(proxyBeanMethods = false)
-  @Conditional(BootRabbit.OnOldModule.class)
-  @ConditionalOnSecret(
-      value = SECRET,
-      library = {LIBRARY, BootRabbit.BEFORE_4_2 + BootRabbit.CUSTOMIZER},
-      starter = "org.springframework.boot:spring-boot-starter-amqp")
-  static class OldStarterCheck {}
-
-  /** Fails startup with the name of the starter that Spring Boot has since 4.2. */
-  @Configuration(proxyBeanMethods = false)
-  @Conditional(BootRabbit.OnNewModule.class)
-  @ConditionalOnSecret(
-      value = SECRET,
-      library = {LIBRARY, BootRabbit.SINCE_4_2 + BootRabbit.CUSTOMIZER},
-      starter = "org.springframework.boot:spring-boot-starter-rabbitmq")
-  static class NewStarterCheck {}
-
-  /** Matches if Spring Boot's auto-configuration of RabbitMQ is active. */
-  static final class OnConfigurer extends AnyNestedCondition {
-
-    OnConfigurer() {
-      super(ConfigurationPhase.REGISTER_BEAN);
-    }
-
-    @ConditionalOnBean(type = BootRabbit.BEFORE_4_2 + BootRabbit.CONFIGURER)
-    static class OldModule {}
-
-    @ConditionalOnBean(type = BootRabbit.SINCE_4_2 + BootRabbit.CONFIGURER)
-    static class NewModule {}
   }
 }

@@ -42,7 +42,7 @@ final class RabbitSecretClient implements BootLogin, SecretClient<ConnectionFact
 
   @Override
   public String connectionDetails() {
-    return BootRabbit.name("PropertiesRabbitConnectionDetails");
+    return "org.springframework.boot.rabbitmq.autoconfigure.PropertiesRabbitConnectionDetails";
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 @Tag("slow")
@@ -19,11 +20,11 @@ class InheritedPasswordTests {
 
   /** The username is overridden like a secret that exists, and must win over {@code guest}. */
   @Test
-  void replacesThePasswordAndKeepsAUsernameThatTheSecretLacks() throws ClassNotFoundException {
+  void replacesThePasswordAndKeepsAUsernameThatTheSecretLacks() {
     new ApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
-                Class.forName(BootRabbit.name("RabbitAutoConfiguration")),
+                RabbitAutoConfiguration.class,
                 LookupAutoConfiguration.class,
                 RabbitSecretAutoConfiguration.class,
                 SecretClientAutoConfiguration.class))

@@ -12,22 +12,18 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class MissingStarterTests {
 
   @ParameterizedTest
-  @ValueSource(strings = {"org.springframework.amqp.", "org.springframework.boot.(amqp|rabbitmq)."})
-  void namesTheStarterOfThisVersionOfSpringBoot(String hidden) {
-    String module = BootRabbit.name("").contains(".amqp.") ? "amqp" : "rabbitmq";
+  @ValueSource(strings = {"org.springframework.amqp.", "org.springframework.boot.rabbitmq."})
+  void namesTheStarterWhenALibraryIsMissing(String hidden) {
     new ApplicationContextRunner()
-        .withClassLoader(new FilteredClassLoader((String name) -> name.matches(hidden + ".*")))
+        .withClassLoader(new FilteredClassLoader(hidden))
         .withConfiguration(AutoConfigurations.of(RabbitSecretAutoConfiguration.class))
         .withPropertyValues("latchkey.rabbitmq.secret=broker")
         .run(
             context ->
                 assertThat(context)
                     .getFailure()
-                    .rootCause()
                     .isInstanceOfSatisfying(
                         LatchkeyException.class,
-                        ex ->
-                            assertThat(ex.action())
-                                .contains("spring-boot-starter-" + module + ",")));
+                        ex -> assertThat(ex.action()).contains("spring-boot-starter-rabbitmq,")));
   }
 }

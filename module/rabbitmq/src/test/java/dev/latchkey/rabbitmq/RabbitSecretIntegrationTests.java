@@ -40,8 +40,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Mockito;
-import org.mockito.stubbing.Answer;
 import org.springframework.amqp.AmqpConnectException;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.Queue;
@@ -52,11 +50,11 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.support.AmqpHeaders;
-import org.springframework.beans.factory.BeanRegistrar;
-import org.springframework.beans.factory.BeanRegistry;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
+import org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -64,12 +62,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.Environment;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
-import org.springframework.util.ClassUtils;
 
 /** A real RabbitMQ server, whose users are created and deleted under load. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -616,7 +611,7 @@ final class RabbitSecretIntegrationTests {
       return runner
           .withConfiguration(
               AutoConfigurations.of(
-                  ofBoot("RabbitAutoConfiguration"), RabbitSecretAutoConfiguration.class))
+                  RabbitAutoConfiguration.class, RabbitSecretAutoConfiguration.class))
           .withPropertyValues(
               "spring.rabbitmq.host=127.0.0.1", "spring.rabbitmq.port=" + server.port());
     }
@@ -662,16 +657,7 @@ final class RabbitSecretIntegrationTests {
     @Override
     protected ApplicationContextRunner withConnectionDetails(
         ApplicationContextRunner runner, String username, String password) {
-      return withDetails(runner, ofBoot("RabbitConnectionDetails"), username, password);
-    }
-
-    private <T> ApplicationContextRunner withDetails(
-        ApplicationContextRunner runner, Class<T> type, String username, String password) {
-      return runner.withBean(type, () -> details(type, username, password));
-    }
-
-    private Class<?> ofBoot(String type) {
-      return ClassUtils.resolveClassName(BootRabbit.name(type), null);
+      return runner.withBean(RabbitConnectionDetails.class, () -> details(username, password));
     }
   }
 
@@ -720,41 +706,31 @@ final class RabbitSecretIntegrationTests {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @Import(ContainerDetails.class)
-  static class Container {}
+  static class Container {
 
-  /** The type of the details depends on the version of Spring Boot. */
-  static class ContainerDetails implements BeanRegistrar {
-
-    @Override
-    public void register(BeanRegistry registry, Environment environment) {
-      register(
-          registry, ClassUtils.resolveClassName(BootRabbit.name("RabbitConnectionDetails"), null));
-    }
-
-    private static <T> void register(BeanRegistry registry, Class<T> type) {
-      registry.registerBean(
-          "details",
-          type,
-          bean ->
-              bean.supplier(
-                  context -> details(type, RabbitServer.ADMIN, RabbitServer.ADMIN_PASSWORD)));
+    @Bean
+    RabbitConnectionDetails containerDetails() {
+      return details(RabbitServer.ADMIN, RabbitServer.ADMIN_PASSWORD);
     }
   }
 
-  private static <T> T details(Class<T> type, String username, String password) {
-    Answer<Object> details =
-        call ->
-            switch (call.getMethod().getName()) {
-              case "getUsername" -> username;
-              case "getPassword" -> password;
-              case "getAddresses" ->
-                  List.of(
-                      ClassUtils.forName(type.getName() + "$Address", null)
-                          .getConstructor(String.class, int.class)
-                          .newInstance("127.0.0.1", server.port()));
-              default -> call.callRealMethod();
-            };
-    return Mockito.mock(type, details);
+  private static RabbitConnectionDetails details(String username, String password) {
+    return new RabbitConnectionDetails() {
+
+      @Override
+      public String getUsername() {
+        return username;
+      }
+
+      @Override
+      public String getPassword() {
+        return password;
+      }
+
+      @Override
+      public List<Address> getAddresses() {
+        return List.of(new Address("127.0.0.1", server.port()));
+      }
+    };
   }
 }
