@@ -258,7 +258,9 @@ class MigrateLayoutsTests {
     assertThat(refused.err()).startsWith("Spring Boot 2.7.18 cannot use");
     assertThat(refused.code()).isEqualTo(1);
     assertThat(app.resource("application.properties")).content().contains(SECRET);
-    write(files, "4.0.0-M1");
+    write(files, "4.0.11");
+    assertThat(run(app, "migrate").out()).startsWith("Spring Boot 4.0.11 cannot use");
+    write(files, "4.1.0-M1");
     assertThat(run(app, "migrate").out()).contains("--apply").doesNotContain("Spring Boot");
   }
 

@@ -203,7 +203,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   /** Without the starter, the application would use the text of a reference as its password. */
   private boolean canUseStarter(Optional<LibraryVersion> boot) {
-    if (ignoreBootVersion || boot.isEmpty() || !boot.get().isBefore(new LibraryVersion("4.0"))) {
+    if (ignoreBootVersion || boot.isEmpty() || !boot.get().isBefore(new LibraryVersion("4.1"))) {
       return true;
     }
     String problem =
