@@ -39,6 +39,7 @@ final class LatchkeyEnvironmentPostProcessor implements EnvironmentPostProcessor
           ApplicationClass.class, InstanceSupplier.of(new ApplicationClass(main)));
     }
     BackendHolder backend = new BackendHolder(environment, bootstrapContext);
+    bootstrapContext.register(BackendHolder.class, InstanceSupplier.of(backend));
     PropertyLookups lookups = backend.resolveReferences();
     bootstrapContext.addCloseListener(
         event -> {

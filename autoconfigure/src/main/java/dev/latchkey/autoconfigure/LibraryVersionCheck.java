@@ -18,7 +18,7 @@ final class LibraryVersionCheck
         RequiredLibrary.problemsIn(
             event.getSpringApplication().getClassLoader(), event.getEnvironment());
     if (!problems.isEmpty() && new RawProperties(event.getEnvironment()).isEnabled()) {
-      throw problems.get(0);
+      throw problems.getFirst();
     }
   }
 

@@ -41,7 +41,8 @@ final class LibraryVersionCheckTests {
       delimiter = '|',
       textBlock =
           """
-          spring-vault-core-3.2.0     | latchkey-vault requires Spring Vault 4.0.0 or later, found 3.2.0
+          spring-vault-core-3.2.0     | latchkey-vault requires Spring Vault 4.0.4 or later, found 3.2.0
+          spring-vault-core-4.0.3     | latchkey-vault requires Spring Vault 4.0.4 or later, found 4.0.3
           tink-1.9.0                  | latchkey-core requires Tink 1.24.0 or later, found 1.9.0
           protobuf-java-4.33.2        | Protocol Buffers 4.33.6 or later, found 4.33.2
           kms-2.21.0                  | latchkey-kms-aws requires AWS SDK 2.31.59 or later, found 2.21.0
@@ -57,7 +58,7 @@ final class LibraryVersionCheckTests {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "spring-vault-core-4.0.0",
+        "spring-vault-core-4.0.4",
         "spring-vault-core-4.1.0-SNAPSHOT",
         "protobuf-java-4.100.0",
         "protobuf-java-util-3.25.5",

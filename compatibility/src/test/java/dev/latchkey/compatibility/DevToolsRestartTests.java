@@ -23,12 +23,18 @@ final class DevToolsRestartTests {
 
   @Test
   void keepsKeysWhenDevToolsRestartsTheApplication() throws Exception {
-    byte[] ciphertext = restart("encrypt", new byte[] {7});
+    String[] embedded = {
+      "--latchkey.store.file.directory=" + directory + "/store",
+      "--latchkey.store.file.key=" + directory + "/key"
+    };
 
-    assertThat(restart("decrypt", ciphertext)).containsExactly(7);
+    byte[] ciphertext = restart("encrypt", new byte[] {7}, embedded);
+
+    assertThat(restart("decrypt", ciphertext, embedded)).containsExactly(7);
   }
 
-  private byte[] restart(String method, byte[] input) throws Exception {
+  /** Runs the application once, and waits for the end of its threads. */
+  static byte[] restart(String method, byte[] input, String[] store) throws Exception {
     Thread thread = Thread.currentThread();
     ClassLoader previous = thread.getContextClassLoader();
     URL classes = Application.class.getProtectionDomain().getCodeSource().getLocation();
@@ -38,9 +44,7 @@ final class DevToolsRestartTests {
       Class<?> application = restarted.loadClass(Application.class.getName());
       assertThat(application).isNotSameAs(Application.class);
       return (byte[])
-          application
-              .getMethod(method, String.class, byte[].class)
-              .invoke(null, directory.toString(), input);
+          application.getMethod(method, String[].class, byte[].class).invoke(null, store, input);
     } finally {
       thread.setContextClassLoader(previous);
       await("the end of all threads that hold the old classes")
@@ -59,27 +63,26 @@ final class DevToolsRestartTests {
     @RotatingKey("orders")
     private Aead aead;
 
-    public static byte[] encrypt(String directory, byte[] plaintext) throws Exception {
-      try (ConfigurableApplicationContext context = start(directory)) {
+    public static byte[] encrypt(String[] store, byte[] plaintext) throws Exception {
+      try (ConfigurableApplicationContext context = start(store)) {
         return context.getBean(Application.class).aead.encrypt(plaintext, null);
       }
     }
 
-    public static byte[] decrypt(String directory, byte[] ciphertext) throws Exception {
-      try (ConfigurableApplicationContext context = start(directory)) {
+    public static byte[] decrypt(String[] store, byte[] ciphertext) throws Exception {
+      try (ConfigurableApplicationContext context = start(store)) {
         return context.getBean(Application.class).aead.decrypt(ciphertext, null);
       }
     }
 
-    private static ConfigurableApplicationContext start(String directory) {
+    private static ConfigurableApplicationContext start(String[] store) {
       return new SpringApplicationBuilder(Application.class)
           .web(WebApplicationType.NONE)
-          .run(
-              "--spring.cloud.vault.enabled=false",
-              "--spring.cloud.compatibility-verifier.enabled=false",
-              "--latchkey.keysets.orders.template=AES256_GCM",
-              "--latchkey.store.file.directory=" + directory + "/store",
-              "--latchkey.store.file.key=" + directory + "/key");
+          .properties(
+              "spring.cloud.vault.enabled=false",
+              "spring.cloud.compatibility-verifier.enabled=false",
+              "latchkey.keysets.orders.template=AES256_GCM")
+          .run(store);
     }
   }
 }

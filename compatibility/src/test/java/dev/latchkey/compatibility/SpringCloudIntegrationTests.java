@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClientThreads;
 import dev.latchkey.test.internal.RecordingProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ final class SpringCloudIntegrationTests {
       assertThat(context.getBean(App.class).getOurs()).isEqualTo("first");
       assertThat(context.getBean(VaultTemplate.class).read(mount + "/data/ours")).isNotNull();
 
+      ClientThreads ofRefreshes = ClientThreads.fromNowOn();
       write("ours", "second");
       write("imported", "second");
       write("theirs", "second");
@@ -87,6 +89,7 @@ final class SpringCloudIntegrationTests {
       assertThat(context.getBean(Refreshed.class).values())
           .isEqualTo("ours=first imported=first theirs=second");
       assertThat(proxy.requests().size() - asked).isLessThan(12);
+      ofRefreshes.awaitTheirEnd();
     }
     assertThat(output).containsOnlyOnce("set latchkey.lookups.follow=true");
     // Spring Cloud logs this for every record that properties are bound to

@@ -35,7 +35,7 @@ public record RequiredLibrary(
                   "org.springframework.vault",
                   "spring-vault-core",
                   "org/springframework/vault/VaultException"),
-              "4.0.0",
+              "4.0.4", // before it, a login with a RestClient sends no body
               null,
               Jar.ofLatchkey("vault", "vault"),
               "latchkey.vault"),

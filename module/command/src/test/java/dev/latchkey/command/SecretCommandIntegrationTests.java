@@ -3,6 +3,7 @@ package dev.latchkey.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClientThreads;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -68,6 +69,19 @@ class SecretCommandIntegrationTests {
         .isEqualToIgnoringNewLines("password: ******");
     assertThat(run("secret", "get", "--store", "file", "--reveal", path("db")).out())
         .isEqualToIgnoringNewLines("password: " + CANARY);
+  }
+
+  /** The command also runs within Maven, whose JVM goes on. */
+  @Test
+  void leavesNoThreadOfItsConnections() {
+    ClientThreads threads = ClientThreads.fromNowOn();
+
+    assertThat(typing(CANARY, "secret", "put", "--store", "vault", path("db"), "password").code())
+        .isZero();
+    assertThat(run("secret", "get", "--store", "vault", path("none")).code()).isNotZero();
+    assertThat(run("check").out()).contains(server.uri().toString());
+
+    threads.awaitTheirEnd();
   }
 
   @Test

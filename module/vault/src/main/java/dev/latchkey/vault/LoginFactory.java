@@ -1,7 +1,7 @@
 package dev.latchkey.vault;
 
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /**
  * Creates an application's own login to Vault. Register a factory before the application starts:
@@ -22,8 +22,9 @@ public interface LoginFactory {
   /**
    * Creates the login. Do not send any request here.
    *
-   * @param operations sends requests to the server, in its namespace, with its TLS settings and
-   *     without a token; paths are relative, such as {@code auth/approle/login}
+   * @param client sends requests to the server, in its namespace, with its TLS settings and without
+   *     a token. Paths are relative, such as {@code auth/approle/login}. A body that is neither a
+   *     string nor a byte array is sent as JSON, and no body is logged.
    */
-  ClientAuthentication create(RestOperations operations);
+  ClientAuthentication create(RestClient client);
 }

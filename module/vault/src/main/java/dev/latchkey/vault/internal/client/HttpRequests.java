@@ -25,7 +25,7 @@ import org.springframework.http.client.ClientHttpResponse;
  * HttpClient#sendAsync}, which delivers responses in the common fork-join pool: while parallel
  * streams of the application occupy it, all requests would time out, and leases would expire.
  */
-public final class HttpRequests implements ClientHttpRequestFactory {
+public final class HttpRequests implements ClientHttpRequestFactory, AutoCloseable {
 
   private static final int ATTEMPTS = 3;
 
@@ -34,7 +34,7 @@ public final class HttpRequests implements ClientHttpRequestFactory {
   private volatile boolean isFirstRequest = true;
   private volatile boolean isStarting = true;
 
-  /** The timeout limits a whole response. */
+  /** Takes over the client. The timeout limits a whole response. */
   public HttpRequests(HttpClient client, Duration timeout) {
     this.client = client;
     this.timeout = timeout;
@@ -61,6 +61,12 @@ public final class HttpRequests implements ClientHttpRequestFactory {
         return send(method, uri, headers, body, ResponseLimit.STATUS);
       }
     };
+  }
+
+  /** Ends the client's thread, and aborts the requests that are in progress. */
+  @Override
+  public void close() {
+    client.shutdownNow();
   }
 
   void startupIsOver() {

@@ -1,5 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,13 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestOperations;
-import org.springframework.web.client.RestTemplate;
 
 /**
  * A {@code RestClient} for logins that logs no bodies. Spring's logs every request body at DEBUG,
  * and has no hook before it does. This one converts the body to bytes first, also in the copies
- * that Spring Vault 4.1 makes with {@code mutate()}.
+ * that Spring Vault makes with {@code mutate()}.
  */
 public final class SilentRestClient implements InvocationHandler {
 
@@ -29,9 +29,8 @@ public final class SilentRestClient implements InvocationHandler {
     this.target = target;
   }
 
-  /** A client with the settings of the template that a connection provides for logins. */
-  public static RestClient of(RestOperations template) {
-    return (RestClient) proxy(RestClient.class, RestClient.create((RestTemplate) template));
+  static RestClient of(RestClient client) {
+    return (RestClient) proxy(RestClient.class, client);
   }
 
   private static Object proxy(Class<?> type, Object target) {
@@ -52,9 +51,14 @@ public final class SilentRestClient implements InvocationHandler {
         && method.getParameterTypes()[0] == Object.class
         && arguments != null) {
       result =
-          request
-              .contentType(MediaType.APPLICATION_JSON)
-              .body(SilentRestTemplate.bytesOf(arguments[0]));
+          switch (arguments[0]) {
+            case byte[] bytes -> request.body(bytes);
+            case String text -> request.body(text.getBytes(UTF_8));
+            case Object other ->
+                request
+                    .contentType(MediaType.APPLICATION_JSON)
+                    .body(VaultAnswer.JSON.writeValueAsBytes(other));
+          };
     } else {
       try {
         result = method.invoke(target, arguments);

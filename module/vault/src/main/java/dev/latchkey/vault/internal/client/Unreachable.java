@@ -1,13 +1,17 @@
 package dev.latchkey.vault.internal.client;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Causes;
 import dev.latchkey.internal.problem.Outage;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Objects;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why a request got no response. */
 final class Unreachable {
@@ -17,55 +21,62 @@ final class Unreachable {
 
   private Unreachable() {}
 
+  static LatchkeyException stopped() {
+    return new LatchkeyException(
+        "Vault is no longer available: the application has stopped",
+        "Send requests only while the application is running.");
+  }
+
   static StoreUnavailableException because(Throwable failure, VaultAddress address) {
-    String why = "connection lost";
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
-        return unavailable(address, "unknown host", CHECK, failure);
-      }
-      if (cause instanceof InterruptedException) {
-        return new StoreUnavailableException(
-            "A request to %s was interrupted".formatted(address),
-            "Try again, unless the application is shutting down.",
-            failure);
-      }
-      if (cause instanceof BoundedBody.TooLongException tooLong) {
-        return new StoreUnavailableException(
-            "%s sends %s".formatted(address, tooLong.getMessage()),
-            "Check that latchkey.vault.uri is the server's own address. " + tooLong.limit().fix(),
-            failure);
-      }
-      if (String.valueOf(cause.getMessage()).startsWith("too many authentication attempts")) {
-        return ProxyLogin.rejected(address, null, failure);
-      }
-      if (cause instanceof SSLException) {
-        return unavailable(
-            address,
-            "TLS handshake failed (%s)".formatted(cause.getMessage()),
-            "If the server's certificate is issued by your own authority, set"
-                + " latchkey.vault.ssl.bundle to a bundle that trusts it. If the server speaks"
-                + " plain http, start latchkey.vault.uri with http://.",
-            failure);
-      }
-      if (cause instanceof HttpConnectTimeoutException) { // caused by a ConnectException
-        return unavailable(
-            address,
-            "connection timed out",
-            CHECK + " latchkey.vault.connect-timeout sets the timeout.",
-            failure);
-      }
-      if (cause instanceof HttpTimeoutException) {
-        return unavailable(
-            address,
-            "response timed out",
-            CHECK + " latchkey.vault.read-timeout sets the timeout.",
-            failure);
-      }
-      if (cause instanceof ConnectException) { // its cause may say more
-        why = "connection refused";
-      }
-    }
-    return unavailable(address, why, CHECK, failure);
+    boolean isRefused = Causes.of(failure).anyMatch(ConnectException.class::isInstance);
+    String otherwise = isRefused ? "connection refused" : "connection lost";
+    return Causes.of(failure)
+        .map(cause -> explained(cause, failure, address))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseGet(() -> unavailable(address, otherwise, CHECK, failure));
+  }
+
+  private static @Nullable StoreUnavailableException explained(
+      Throwable cause, Throwable failure, VaultAddress address) {
+    return switch (cause) {
+      case UnresolvedAddressException _, UnknownHostException _ ->
+          unavailable(address, "unknown host", CHECK, failure);
+      case InterruptedException _ ->
+          new StoreUnavailableException(
+              "A request to %s was interrupted".formatted(address),
+              "Try again, unless the application is shutting down.",
+              failure);
+      case BoundedBody.TooLongException tooLong ->
+          new StoreUnavailableException(
+              "%s sends %s".formatted(address, tooLong.getMessage()),
+              "Check that latchkey.vault.uri is the server's own address. " + tooLong.limit().fix(),
+              failure);
+      case SSLException _ ->
+          unavailable(
+              address,
+              "TLS handshake failed (%s)".formatted(cause.getMessage()),
+              "If the server's certificate is issued by your own authority, set"
+                  + " latchkey.vault.ssl.bundle to a bundle that trusts it. If the server speaks"
+                  + " plain http, start latchkey.vault.uri with http://.",
+              failure);
+      case HttpConnectTimeoutException _ ->
+          unavailable(
+              address,
+              "connection timed out",
+              CHECK + " latchkey.vault.connect-timeout sets the timeout.",
+              failure);
+      case HttpTimeoutException _ ->
+          unavailable(
+              address,
+              "response timed out",
+              CHECK + " latchkey.vault.read-timeout sets the timeout.",
+              failure);
+      default ->
+          String.valueOf(cause.getMessage()).startsWith("too many authentication attempts")
+              ? ProxyLogin.rejected(address, null, failure)
+              : null;
+    };
   }
 
   private static StoreUnavailableException unavailable(

@@ -22,9 +22,9 @@ import org.springframework.vault.VaultException;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.support.VaultToken;
 import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
-import org.springframework.web.client.RestOperations;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -62,16 +62,21 @@ public final class VaultConnection implements AutoCloseable {
     this.scheduler = scheduler();
     this.proofs = new ReadProofs(this, settings.proofInterval(), settings.proofRetry(), nanoTime);
     this.startupRetry = new StartupRetry(settings.startupRetry(), address, nanoTime);
-    this.session =
-        new VaultSession(
-            authentication.apply(http),
-            scheduler,
-            (method, path, body, token) -> http.exchange(method, path, body, null, token));
+    try {
+      this.session =
+          new VaultSession(
+              authentication.apply(http),
+              scheduler,
+              (method, path, body, token) -> http.exchange(method, path, body, null, token));
+    } catch (RuntimeException ex) {
+      http.close();
+      throw ex;
+    }
   }
 
   /** Prepares a connection. */
   public static VaultConnection to(
-      VaultSettings settings, Function<RestOperations, ClientAuthentication> authentication) {
+      VaultSettings settings, Function<RestClient, ClientAuthentication> authentication) {
     return to(settings, authentication, System::nanoTime);
   }
 
@@ -82,7 +87,7 @@ public final class VaultConnection implements AutoCloseable {
    */
   public static VaultConnection to(
       VaultSettings settings,
-      Function<RestOperations, ClientAuthentication> authentication,
+      Function<RestClient, ClientAuthentication> authentication,
       LongSupplier nanoTime) {
     return new VaultConnection(settings, http -> authentication.apply(http.logins()), nanoTime);
   }
@@ -100,9 +105,9 @@ public final class VaultConnection implements AutoCloseable {
    */
   public static int probe(VaultSettings settings) {
     VaultAddress address = VaultAddress.parse(settings.uri(), settings.allowPlainHttp(), null);
-    return new VaultHttp(address, settings)
-        .exchange(HttpMethod.GET, "sys/seal-status", null, null, null)
-        .status();
+    try (VaultHttp http = new VaultHttp(address, settings)) {
+      return http.exchange(HttpMethod.GET, "sys/seal-status", null, null, null).status();
+    }
   }
 
   /** Reads a path whose response holds no stored data. */
@@ -428,11 +433,12 @@ public final class VaultConnection implements AutoCloseable {
     startupRetry.waitOnlyForQuotas();
   }
 
-  /** Stops all background tasks and revokes the token, unless it was provided from outside. */
+  /** Revokes the token, unless it was provided from outside, and then ends all threads. */
   @Override
   public void close() {
     session.close();
     scheduler.shutdown();
+    session.afterLogin(http::close);
   }
 
   @Override

@@ -31,17 +31,18 @@ import org.springframework.http.HttpRequest;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.vault.client.RestTemplateBuilder;
+import org.springframework.vault.client.SimpleVaultEndpointProvider;
+import org.springframework.vault.client.VaultClients;
 import org.springframework.vault.client.VaultEndpoint;
 import org.springframework.vault.client.VaultHttpHeaders;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /**
  * Sends HTTP requests to one Vault server. Bodies are bytes, so that no HTTP library can log them,
  * and a redirect is followed only within the origin that the token is meant for.
  */
-final class VaultHttp {
+final class VaultHttp implements AutoCloseable {
 
   private static final Logger logger = LoggerFactory.getLogger(VaultHttp.class);
 
@@ -64,6 +65,7 @@ final class VaultHttp {
   private final Consistency consistency = new Consistency();
   private final UseLimit useLimit;
   private volatile boolean answered;
+  private volatile boolean closed;
   private volatile @Nullable String loginPath;
 
   VaultHttp(VaultAddress address, VaultSettings settings) {
@@ -77,6 +79,12 @@ final class VaultHttp {
 
   void startupIsOver() {
     requests.startupIsOver();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    requests.close();
   }
 
   UseLimit useLimit() {
@@ -126,15 +134,18 @@ final class VaultHttp {
   }
 
   /** Creates what sends logins: relative paths, no token, and no body in any log. */
-  RestOperations logins() {
-    RestTemplateBuilder templates =
-        RestTemplateBuilder.builder().endpoint(endpoint).requestFactory(requests);
-    transport.headers().forEach(templates::defaultHeader);
-    defaultHeaders().forEach(templates::defaultHeader);
-    templates.customizers(
-        template -> template.getInterceptors().add(this::withoutRedirect),
-        template -> template.getInterceptors().add(this::noticingLogin));
-    return new SilentRestTemplate(templates.build());
+  RestClient logins() {
+    return SilentRestClient.of(
+        VaultClients.createRestClient(
+            SimpleVaultEndpointProvider.of(endpoint),
+            requests,
+            client ->
+                client
+                    .bufferContent((_, _) -> false) // a response is whole, and wipes its only copy
+                    .defaultHeaders(headers -> headers.setAll(transport.headers()))
+                    .defaultHeaders(headers -> headers.setAll(defaultHeaders()))
+                    .requestInterceptor(this::withoutRedirect)
+                    .requestInterceptor(this::noticingLogin)));
   }
 
   /** A login follows no redirect. Spring Vault would take one for a success without a token. */
@@ -312,7 +323,7 @@ final class VaultHttp {
       logger.debug("{} {} returned status {}", method, uri.getRawPath(), answer.status());
       return answer;
     } catch (IOException ex) {
-      throw transport.advised(Unreachable.because(ex, address));
+      throw closed ? Unreachable.stopped() : transport.advised(Unreachable.because(ex, address));
     }
   }
 }

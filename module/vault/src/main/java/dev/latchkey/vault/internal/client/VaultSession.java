@@ -51,6 +51,7 @@ final class VaultSession implements SessionManager {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable VaultToken token;
   private volatile boolean closed;
+  private volatile Runnable afterLogin = () -> {};
   private volatile @Nullable Instant end;
   private volatile @Nullable Instant unreplacedUntil;
   private @Nullable VaultToken last;
@@ -95,7 +96,7 @@ final class VaultSession implements SessionManager {
       current = token;
       return current != null ? current : login();
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -107,7 +108,7 @@ final class VaultSession implements SessionManager {
         token = null;
       }
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -118,18 +119,12 @@ final class VaultSession implements SessionManager {
 
   private VaultToken login() {
     if (closed) {
-      throw stopped();
+      throw Unreachable.stopped();
     }
     Instant at = now();
     VaultToken next = logins.login(at);
     use(next, at, now(), LOOKUP_DELAY);
     return next;
-  }
-
-  private static LatchkeyException stopped() {
-    return new LatchkeyException(
-        "Vault is no longer available: the application has stopped",
-        "Send requests only while the application is running.");
   }
 
   /**
@@ -142,7 +137,7 @@ final class VaultSession implements SessionManager {
   private void use(VaultToken next, Instant at, Instant previousExpiresAt, Duration lookupDelay) {
     if (!activate(next)) {
       revoke(next);
-      throw stopped();
+      throw Unreachable.stopped();
     }
     end = null;
     unreplacedUntil = null;
@@ -251,7 +246,7 @@ final class VaultSession implements SessionManager {
       logger.info("Logged in to Vault again before the previous token expires");
       use(next, at, term.expiresAt(), Duration.ZERO);
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -350,6 +345,24 @@ final class VaultSession implements SessionManager {
     }
     if (current != null) {
       revoke(current);
+    }
+  }
+
+  /**
+   * Runs a task as soon as no login is in progress, possibly more than once. A login that ends
+   * after {@link #close()} still has to revoke its token.
+   */
+  void afterLogin(Runnable task) {
+    afterLogin = task;
+    if (!lock.isLocked()) {
+      task.run();
+    }
+  }
+
+  private void unlock() {
+    lock.unlock();
+    if (!lock.isLocked()) {
+      afterLogin.run();
     }
   }
 

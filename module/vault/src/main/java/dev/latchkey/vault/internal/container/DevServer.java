@@ -54,8 +54,8 @@ interface DevServer extends VaultConnectionDetails {
             .timeout(Duration.ofSeconds(5))
             .POST(BodyPublishers.ofString("{\"type\":\"transit\"}"))
             .build();
-    try {
-      HttpClient.newHttpClient().send(request, BodyHandlers.discarding());
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      client.send(request, BodyHandlers.discarding());
     } catch (IOException ex) {
       // the same request of the application fails too, and names the server
     } catch (InterruptedException ex) {

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.vault.authentication.AwsIamAuthentication;
 import org.springframework.vault.authentication.AwsIamAuthenticationOptions;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -17,8 +17,7 @@ final class AwsIamLogin {
 
   private AwsIamLogin() {}
 
-  static ClientAuthentication with(
-      VaultLoginProperties.AwsIam properties, RestOperations operations) {
+  static ClientAuthentication with(VaultLoginProperties.AwsIam properties, RestClient client) {
     AwsIamAuthenticationOptions.AwsIamAuthenticationOptionsBuilder options =
         AwsIamAuthenticationOptions.builder()
             .path(properties.awsPath())
@@ -34,9 +33,7 @@ final class AwsIamLogin {
     map.from(properties.role()).whenHasText().to(options::role);
     map.from(properties.serverName()).whenHasText().to(options::serverName);
 
-    ClientAuthentication login =
-        SpringVaultLogin.of(
-            options.build(), operations, AwsIamAuthentication::new, AwsIamAuthentication::new);
+    ClientAuthentication login = new AwsIamAuthentication(options.build(), client);
     return () -> {
       try {
         return login.login();

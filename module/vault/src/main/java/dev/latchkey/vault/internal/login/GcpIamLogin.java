@@ -18,7 +18,7 @@ import org.springframework.util.StringUtils;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.authentication.GcpIamCredentialsAuthentication;
 import org.springframework.vault.authentication.GcpIamCredentialsAuthenticationOptions;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Logs in with a service account of Google Cloud. Loaded only if Google's client is present. */
 final class GcpIamLogin {
@@ -26,18 +26,18 @@ final class GcpIamLogin {
   private GcpIamLogin() {}
 
   static ClientAuthentication with(
-      VaultLoginProperties.GcpIam properties, String role, RestOperations operations) {
+      VaultLoginProperties.GcpIam properties, String role, RestClient client) {
     return with(
         properties,
         role,
-        operations,
+        client,
         IamCredentialsStubSettings.defaultGrpcTransportProviderBuilder().build());
   }
 
   static ClientAuthentication with(
       VaultLoginProperties.GcpIam properties,
       String role,
-      RestOperations operations,
+      RestClient client,
       TransportChannelProvider google) {
     GcpIamCredentialsAuthenticationOptions.GcpIamCredentialsAuthenticationOptionsBuilder options =
         GcpIamCredentialsAuthenticationOptions.builder()
@@ -51,12 +51,7 @@ final class GcpIamLogin {
         .to(options::serviceAccountId);
     return () -> {
       try {
-        return SpringVaultLogin.of(
-                options.build(),
-                operations,
-                (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google),
-                (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google))
-            .login();
+        return new GcpIamCredentialsAuthentication(options.build(), client, google).login();
       } catch (ApiException ex) {
         throw new LatchkeyException(
             "Google Cloud does not sign the JWT for the login to Vault (%s)"

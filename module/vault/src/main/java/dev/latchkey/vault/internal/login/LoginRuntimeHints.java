@@ -12,7 +12,6 @@ final class LoginRuntimeHints implements RuntimeHintsRegistrar {
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     List.of(
-            SpringVaultLogin.SINCE_4_1,
             VaultPlatformLogin.AWS,
             VaultPlatformLogin.GOOGLE_CLOUD,
             VaultPlatformLogin.BOUNCY_CASTLE)

@@ -38,14 +38,14 @@ import org.springframework.vault.authentication.KubernetesAuthenticationOptions;
 import org.springframework.vault.authentication.UsernamePasswordAuthentication;
 import org.springframework.vault.authentication.UsernamePasswordAuthenticationOptions;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /**
  * Creates the login that the properties configure, and names the property that is missing.
  * Credentials are read at each login: Spring Vault's options that hold a fixed token are therefore
  * built per login.
  */
-public final class VaultLogin implements Function<RestOperations, ClientAuthentication> {
+public final class VaultLogin implements Function<RestClient, ClientAuthentication> {
 
   private static final ClientAuthentication BY_AGENT = () -> VaultSettings.TOKEN_OF_AGENT;
 
@@ -82,12 +82,12 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   @Override
-  public ClientAuthentication apply(RestOperations operations) {
+  public ClientAuthentication apply(RestClient client) {
     Authentication method = properties.authentication();
     boolean canBeLocked = method == Authentication.APPROLE || method == Authentication.USERPASS;
     String advice = "%sCheck %s (%s).".formatted(mountAdvice(method), toCheck(method), required);
     return new LoginMethod(
-        create(operations),
+        create(client),
         canBeLocked,
         canBeLocked ? advice + LoginMethod.LOCKOUT : advice,
         credentials::version);
@@ -137,22 +137,22 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     };
   }
 
-  private ClientAuthentication create(RestOperations operations) {
+  private ClientAuthentication create(RestClient client) {
     return switch (properties.authentication()) {
       case TOKEN -> token();
-      case APPROLE -> appRole(operations);
-      case CERT -> certificate(operations);
-      case CUBBYHOLE -> cubbyhole(operations);
-      case GITHUB -> gitHub(operations);
-      case JWT -> jwt(operations);
-      case KUBERNETES -> kubernetes(operations);
+      case APPROLE -> appRole(client);
+      case CERT -> certificate(client);
+      case CUBBYHOLE -> cubbyhole(client);
+      case GITHUB -> gitHub(client);
+      case JWT -> jwt(client);
+      case KUBERNETES -> kubernetes(client);
       case NONE -> BY_AGENT;
-      case USERPASS -> userpass(operations);
+      case USERPASS -> userpass(client);
       case AWS_EC2, AWS_IAM, AZURE_MSI, GCP_GCE, GCP_IAM, PCF -> {
         if (StringUtils.hasText(methods.get().gcpIam().credentials().encodedKey())) {
           credentials.check("gcp-iam.credentials.encoded-key", "gcp-iam.credentials.location");
         }
-        yield new VaultPlatformLogin(properties.authentication(), methods.get()).apply(operations);
+        yield new VaultPlatformLogin(properties.authentication(), methods.get()).apply(client);
       }
     };
   }
@@ -170,32 +170,30 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   /** With {@code app-role.role}, Vault provides the IDs that are not configured. */
-  private ClientAuthentication appRole(RestOperations operations) {
+  private ClientAuthentication appRole(RestClient client) {
     VaultLoginProperties.AppRole appRole = methods.get().appRole();
     Credential configured =
         credentials.find(
             "app-role.secret-id", appRole.secretId(), appRole.secretIdFile(), "secret id");
     boolean hasRole = StringUtils.hasText(appRole.role());
     if (hasRole && (configured == null || !StringUtils.hasText(appRole.roleId()))) {
-      return pulledAppRole(appRole, configured, operations);
+      return pulledAppRole(appRole, configured, client);
     }
     String roleId = required.value("app-role.role-id", appRole.roleId(), "the ID of the role");
     Credential wrapping = configured == null ? credentials.wrappingToken() : null;
     Supplier<String> secretId =
-        wrapping == null ? configured : new WrappedSecretId(wrapping, operations);
+        wrapping == null ? configured : new WrappedSecretId(wrapping, client);
     return () ->
         logIn(
             AppRoleAuthenticationOptions.builder()
                 .path(appRole.appRolePath())
                 .roleId(RoleId.provided(roleId))
                 .secretId(secretId == null ? SecretId.absent() : SecretId.provided(secretId.get())),
-            operations);
+            client);
   }
 
   private ClientAuthentication pulledAppRole(
-      VaultLoginProperties.AppRole appRole,
-      @Nullable Credential secretId,
-      RestOperations operations) {
+      VaultLoginProperties.AppRole appRole, @Nullable Credential secretId, RestClient client) {
     Credential token = credentials.token();
     if (token == null) {
       throw required.missing(
@@ -213,18 +211,15 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                       : RoleId.pull(initial))
               .secretId(
                   secretId == null ? SecretId.pull(initial) : SecretId.provided(secretId.get())),
-          operations);
+          client);
     };
   }
 
-  private static VaultToken logIn(
-      AppRoleAuthenticationOptionsBuilder options, RestOperations operations) {
-    return SpringVaultLogin.of(
-            options.build(), operations, AppRoleAuthentication::new, AppRoleAuthentication::new)
-        .login();
+  private static VaultToken logIn(AppRoleAuthenticationOptionsBuilder options, RestClient client) {
+    return new AppRoleAuthentication(options.build(), client).login();
   }
 
-  private ClientAuthentication certificate(RestOperations operations) {
+  private ClientAuthentication certificate(RestClient client) {
     if (!StringUtils.hasText(sslBundle)) {
       throw required.missing(
           PREFIX + ".ssl.bundle", "the SSL bundle that contains the certificate and its key");
@@ -232,58 +227,49 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     ClientCertificateAuthenticationOptionsBuilder options =
         ClientCertificateAuthenticationOptions.builder().path(methods.get().cert().certPath());
     PropertyMapper.get().from(methods.get().cert().role()).whenHasText().to(options::role);
-    return SpringVaultLogin.of(
-        options.build(),
-        operations,
-        ClientCertificateAuthentication::new,
-        ClientCertificateAuthentication::new);
+    return new ClientCertificateAuthentication(options.build(), client);
   }
 
-  private ClientAuthentication cubbyhole(RestOperations operations) {
+  private ClientAuthentication cubbyhole(RestClient client) {
     Credential wrapping = credentials.wrappingToken();
     if (wrapping == null) {
       throw required.missing(PREFIX + ".token-file", "the token that wraps the login token");
     }
     return () ->
-        SpringVaultLogin.of(
+        new CubbyholeAuthentication(
                 CubbyholeAuthenticationOptions.builder()
                     .wrapped()
                     .initialToken(VaultToken.of(wrapping.get()))
                     .build(),
-                operations,
-                CubbyholeAuthentication::new,
-                CubbyholeAuthentication::new)
+                client)
             .login();
   }
 
-  private ClientAuthentication gitHub(RestOperations operations) {
+  private ClientAuthentication gitHub(RestClient client) {
     VaultLoginProperties.Github gitHub = methods.get().github();
-    return SpringVaultLogin.of(
+    return new GitHubAuthentication(
         GitHubAuthenticationOptions.builder()
             .path(gitHub.githubPath())
             .tokenSupplier(
                 credentials.require(
                     "github.token", gitHub.token(), gitHub.tokenFile(), "GitHub token"))
             .build(),
-        operations,
-        GitHubAuthentication::new,
-        GitHubAuthentication::new);
+        client);
   }
 
-  private ClientAuthentication jwt(RestOperations operations) {
+  private ClientAuthentication jwt(RestClient client) {
     VaultLoginProperties.Jwt jwt = methods.get().jwt();
     JwtAuthenticationOptionsBuilder options =
         JwtAuthenticationOptions.builder()
             .path(jwt.jwtPath())
             .jwtSupplier(credentials.require("jwt.token", jwt.token(), jwt.tokenFile(), "JWT"));
     PropertyMapper.get().from(jwt.role()).whenHasText().to(options::role);
-    return SpringVaultLogin.of(
-        options.build(), operations, JwtAuthentication::new, JwtAuthentication::new);
+    return new JwtAuthentication(options.build(), client);
   }
 
-  private ClientAuthentication kubernetes(RestOperations operations) {
+  private ClientAuthentication kubernetes(RestClient client) {
     VaultLoginProperties.Kubernetes kubernetes = methods.get().kubernetes();
-    return SpringVaultLogin.of(
+    return new KubernetesAuthentication(
         KubernetesAuthenticationOptions.builder()
             .path(kubernetes.kubernetesPath())
             .role(required.value("kubernetes.role", kubernetes.role(), "the name of the role"))
@@ -294,24 +280,20 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                         "service account token")
                     ::get)
             .build(),
-        operations,
-        KubernetesAuthentication::new,
-        KubernetesAuthentication::new);
+        client);
   }
 
-  private ClientAuthentication userpass(RestOperations operations) {
+  private ClientAuthentication userpass(RestClient client) {
     VaultLoginProperties.Userpass userpass = methods.get().userpass();
     String password =
         required.value("userpass.password", userpass.password(), "the user's password");
     credentials.check("userpass.password", null);
-    return SpringVaultLogin.of(
+    return new UsernamePasswordAuthentication(
         UsernamePasswordAuthenticationOptions.builder()
             .path(userpass.userpassPath())
             .username(required.value("userpass.username", userpass.username(), "the username"))
             .password(password)
             .build(),
-        operations,
-        UsernamePasswordAuthentication::new,
-        UsernamePasswordAuthentication::new);
+        client);
   }
 }

@@ -26,11 +26,9 @@ import org.springframework.vault.authentication.ResourceCredentialSupplier;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientResponseException;
-import org.springframework.web.client.RestOperations;
-import org.springframework.web.client.RestTemplate;
 
 /** Logs in with the identity that a platform provides to its instances. */
-final class VaultPlatformLogin implements Function<RestOperations, ClientAuthentication> {
+final class VaultPlatformLogin implements Function<RestClient, ClientAuthentication> {
 
   static final String AWS = "software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider";
 
@@ -51,19 +49,19 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
   }
 
   @Override
-  public ClientAuthentication apply(RestOperations operations) {
+  public ClientAuthentication apply(RestClient client) {
     return switch (method) {
-      case AWS_EC2 -> ofPlatform("AWS", ec2(operations));
-      case AWS_IAM -> ofPlatform("AWS", iam(operations));
-      case AZURE_MSI -> ofPlatform("Azure", azure(operations));
-      case GCP_GCE -> ofPlatform("Google Cloud", computeEngine(operations));
-      case GCP_IAM -> ofPlatform("Google Cloud", serviceAccount(operations));
-      case PCF -> cloudFoundry(operations);
+      case AWS_EC2 -> ofPlatform("AWS", ec2(client));
+      case AWS_IAM -> ofPlatform("AWS", iam(client));
+      case AZURE_MSI -> ofPlatform("Azure", azure(client));
+      case GCP_GCE -> ofPlatform("Google Cloud", computeEngine(client));
+      case GCP_IAM -> ofPlatform("Google Cloud", serviceAccount(client));
+      case PCF -> cloudFoundry(client);
       default -> throw new IllegalStateException("Not a platform identity: " + method);
     };
   }
 
-  private ClientAuthentication ec2(RestOperations operations) {
+  private ClientAuthentication ec2(RestClient client) {
     VaultLoginProperties.AwsEc2 ec2 = properties.awsEc2();
     AwsEc2AuthenticationOptions.AwsEc2AuthenticationOptionsBuilder options =
         AwsEc2AuthenticationOptions.builder()
@@ -76,54 +74,45 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
         .whenHasText()
         .as(nonce -> Nonce.provided(nonce.toCharArray()))
         .to(options::nonce);
-    return SpringVaultLogin.of(
-        options.build(),
-        operations,
-        (it, vault) -> new AwsEc2Authentication(it, vault, metadataRequests()),
-        (it, vault) -> new AwsEc2Authentication(it, vault, RestClient.create(metadataRequests())));
+    AwsEc2AuthenticationOptions withNonce = options.build();
+    return withMetadata(metadata -> new AwsEc2Authentication(withNonce, client, metadata));
   }
 
-  private ClientAuthentication iam(RestOperations operations) {
+  private ClientAuthentication iam(RestClient client) {
     required.library(AWS, "software.amazon.awssdk:auth");
-    return AwsIamLogin.with(properties.awsIam(), operations);
+    return AwsIamLogin.with(properties.awsIam(), client);
   }
 
-  private ClientAuthentication azure(RestOperations operations) {
+  private ClientAuthentication azure(RestClient client) {
     VaultLoginProperties.AzureMsi azure = properties.azureMsi();
-    return SpringVaultLogin.of(
+    AzureMsiAuthenticationOptions options =
         AzureMsiAuthenticationOptions.builder()
             .path(azure.azurePath())
             .role(role("azure-msi.role", azure.role()))
             .instanceMetadataUri(azure.metadataService())
             .identityTokenServiceUri(azure.identityTokenService())
-            .build(),
-        operations,
-        (it, vault) -> new AzureMsiAuthentication(it, vault, metadataRequests()),
-        (it, vault) ->
-            new AzureMsiAuthentication(it, vault, RestClient.create(metadataRequests())));
+            .build();
+    return withMetadata(metadata -> new AzureMsiAuthentication(options, client, metadata));
   }
 
-  private ClientAuthentication computeEngine(RestOperations operations) {
+  private ClientAuthentication computeEngine(RestClient client) {
     VaultLoginProperties.GcpGce gce = properties.gcpGce();
-    return SpringVaultLogin.of(
+    GcpComputeAuthenticationOptions options =
         GcpComputeAuthenticationOptions.builder()
             .path(gce.gcpPath())
             .role(role("gcp-gce.role", gce.role()))
             .serviceAccount(gce.serviceAccount())
-            .build(),
-        operations,
-        (it, vault) -> new GcpComputeAuthentication(it, vault, metadataRequests()),
-        (it, vault) ->
-            new GcpComputeAuthentication(it, vault, RestClient.create(metadataRequests())));
+            .build();
+    return withMetadata(metadata -> new GcpComputeAuthentication(options, client, metadata));
   }
 
-  private ClientAuthentication serviceAccount(RestOperations operations) {
+  private ClientAuthentication serviceAccount(RestClient client) {
     required.library(GOOGLE_CLOUD, "com.google.cloud:google-cloud-iamcredentials");
     return GcpIamLogin.with(
-        properties.gcpIam(), role("gcp-iam.role", properties.gcpIam().role()), operations);
+        properties.gcpIam(), role("gcp-iam.role", properties.gcpIam().role()), client);
   }
 
-  private ClientAuthentication cloudFoundry(RestOperations operations) {
+  private ClientAuthentication cloudFoundry(RestClient client) {
     VaultLoginProperties.Pcf pcf = properties.pcf();
     required.library(BOUNCY_CASTLE, "org.bouncycastle:bcpkix-jdk18on");
     PcfAuthenticationOptions.PcfAuthenticationOptionsBuilder options =
@@ -131,8 +120,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
     options.instanceCertificate(
         instanceFile("pcf.instance-certificate", pcf.instanceCertificate(), "CF_INSTANCE_CERT"));
     options.instanceKey(instanceFile("pcf.instance-key", pcf.instanceKey(), "CF_INSTANCE_KEY"));
-    return SpringVaultLogin.of(
-        options.build(), operations, PcfAuthentication::new, PcfAuthentication::new);
+    return new PcfAuthentication(options.build(), client);
   }
 
   private ResourceCredentialSupplier instanceFile(
@@ -158,16 +146,18 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
   }
 
   /**
-   * Sends requests to the platform's metadata service, without Vault's namespace, TLS settings and
-   * timeouts.
+   * Gives each login a client for the platform's metadata service, which ends with that login. The
+   * client has none of Vault's namespace, TLS settings and timeouts.
    */
-  private static RestTemplate metadataRequests() {
-    HttpClient client =
-        HttpClient.newBuilder()
-            .followRedirects(Redirect.NEVER)
-            .connectTimeout(METADATA_TIMEOUT)
-            .build();
-    return new RestTemplate(new HttpRequests(client, METADATA_TIMEOUT));
+  private static ClientAuthentication withMetadata(
+      Function<RestClient, ClientAuthentication> login) {
+    HttpClient.Builder http =
+        HttpClient.newBuilder().followRedirects(Redirect.NEVER).connectTimeout(METADATA_TIMEOUT);
+    return () -> {
+      try (HttpRequests requests = new HttpRequests(http.build(), METADATA_TIMEOUT)) {
+        return login.apply(RestClient.builder().requestFactory(requests).build()).login();
+      }
+    };
   }
 
   /** Distinguishes an unavailable platform from an unavailable Vault server. */

@@ -4,14 +4,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpEntity;
-import org.springframework.http.HttpMethod;
 import org.springframework.vault.authentication.VaultLoginException;
 import org.springframework.vault.client.VaultHttpHeaders;
 import org.springframework.vault.support.VaultResponse;
-import org.springframework.vault.support.VaultToken;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
-import org.springframework.web.client.RestOperations;
 
 /**
  * A secret ID in a wrapping token. Spring Vault unwraps the token at every login, but a wrapping
@@ -21,13 +18,13 @@ import org.springframework.web.client.RestOperations;
 final class WrappedSecretId implements Supplier<String> {
 
   private final Supplier<String> wrappingToken;
-  private final RestOperations operations;
+  private final RestClient client;
   private @Nullable String unwrappedFrom;
   private @Nullable String secretId;
 
-  WrappedSecretId(Supplier<String> wrappingToken, RestOperations operations) {
+  WrappedSecretId(Supplier<String> wrappingToken, RestClient client) {
     this.wrappingToken = wrappingToken;
-    this.operations = operations;
+    this.client = client;
   }
 
   @Override
@@ -43,13 +40,12 @@ final class WrappedSecretId implements Supplier<String> {
   private String unwrap(String token) {
     try {
       VaultResponse response =
-          operations
-              .exchange(
-                  "sys/wrapping/unwrap",
-                  HttpMethod.POST,
-                  new HttpEntity<>(VaultHttpHeaders.from(VaultToken.of(token))),
-                  VaultResponse.class)
-              .getBody();
+          client
+              .post()
+              .uri("sys/wrapping/unwrap")
+              .header(VaultHttpHeaders.VAULT_TOKEN, token)
+              .retrieve()
+              .body(VaultResponse.class);
       Map<String, Object> data = response == null ? null : response.getData();
       if (data == null || !(data.get("secret_id") instanceof String text)) {
         throw new VaultLoginException("The wrapping token contains no secret id");

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Reaches a server whose name only the proxy knows. */
 class ProxyLoginTests {
@@ -65,7 +65,7 @@ class ProxyLoginTests {
     proxy.challenge = "Negotiate";
     use("http", "app", "canary-pw");
 
-    for (Function<RestOperations, ClientAuthentication> login :
+    for (Function<RestClient, ClientAuthentication> login :
         List.of(
             VaultTestConnection.token("token"),
             new VaultTestConnection.AppRole("role", "secret"))) {
@@ -126,7 +126,7 @@ class ProxyLoginTests {
   }
 
   private static VaultConnection connection(
-      String scheme, Function<RestOperations, ClientAuthentication> login) {
+      String scheme, Function<RestClient, ClientAuthentication> login) {
     VaultSettings settings =
         VaultTestConnection.settings(URI.create(scheme + "://vault.example.test"));
     return VaultConnection.to(

@@ -36,7 +36,7 @@ import org.springframework.vault.authentication.AppRoleAuthenticationOptions;
 import org.springframework.vault.authentication.AppRoleAuthenticationOptions.RoleId;
 import org.springframework.vault.authentication.AppRoleAuthenticationOptions.SecretId;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 final class VaultConnectionIntegrationTests {
 
@@ -200,7 +200,7 @@ final class VaultConnectionIntegrationTests {
 
   @Test
   void failsWhenTheLoginIsRejected() {
-    Function<RestOperations, ClientAuthentication> authentication =
+    Function<RestClient, ClientAuthentication> authentication =
         login ->
             new AppRoleAuthentication(
                 AppRoleAuthenticationOptions.builder()
@@ -222,7 +222,7 @@ final class VaultConnectionIntegrationTests {
   @Test
   void logsInOnceWhenManyRequestsFindTheLoginRejected() {
     AtomicInteger logins = new AtomicInteger();
-    Function<RestOperations, ClientAuthentication> wrong =
+    Function<RestClient, ClientAuthentication> wrong =
         login -> {
           ClientAuthentication authentication =
               new AppRoleAuthentication(
@@ -250,7 +250,7 @@ final class VaultConnectionIntegrationTests {
     assertThat(logins).hasValue(1);
   }
 
-  private Function<RestOperations, ClientAuthentication> appRole(String policy) {
+  private Function<RestClient, ClientAuthentication> appRole(String policy) {
     return VaultTestConnection.appRole(server, policy);
   }
 

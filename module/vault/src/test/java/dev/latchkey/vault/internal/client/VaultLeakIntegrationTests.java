@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -30,21 +31,23 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
-import org.springframework.util.ClassUtils;
-import org.springframework.vault.authentication.AppRoleAuthentication;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.HttpMethod;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.vault.client.VaultClients;
-import org.springframework.vault.client.VaultEndpoint;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.RestOperations;
-import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientResponseException;
 
 /** Searches every log at its lowest level for secrets. */
 final class VaultLeakIntegrationTests {
@@ -52,7 +55,7 @@ final class VaultLeakIntegrationTests {
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
   private static final String SECRET = "canary-secret-5f21";
   private static final String DOCUMENT = "canary-document-8c07";
-  private static final String REST_CLIENT = "org.springframework.web.client.DefaultRestClient";
+  private static final String OWN = "auth/own/login";
   private static final String BRIDGED = "a line of java.util.logging";
   private static final byte[] PLAINTEXT = "canary-plaintext-aa93".getBytes(UTF_8);
   private static final byte[] BOUND = "canary-bound-77d0".getBytes(UTF_8);
@@ -83,7 +86,6 @@ final class VaultLeakIntegrationTests {
     root.detachAppender(recorder);
     appenders.forEach(root::addAppender);
     root.setLevel(level);
-    ((Logger) LoggerFactory.getLogger(REST_CLIENT)).setLevel(null);
     SLF4JBridgeHandler.uninstall();
     julRoot.setLevel(julLevel);
   }
@@ -141,8 +143,8 @@ final class VaultLeakIntegrationTests {
     VaultConnection connection =
         VaultConnection.to(
             VaultTestConnection.settings(server.uri()),
-            operations -> {
-              ClientAuthentication authentication = role.apply(operations);
+            client -> {
+              ClientAuthentication authentication = role.apply(client);
               return () -> {
                 VaultToken login = authentication.login();
                 token.set(login.getToken());
@@ -159,39 +161,66 @@ final class VaultLeakIntegrationTests {
         .doesNotContain(role.secretId(), token.get());
   }
 
-  /** With Spring Vault 4.1, such a login cannot be kept from logging its body. */
-  @Test
-  void logsNoCredentialOfAnApplicationsOwnLogin() {
-    BaoServer server = BaoServer.shared();
-    VaultTestConnection.AppRole role =
-        VaultTestConnection.appRole(server, "path \"secret/*\" { capabilities = [\"read\"] }");
-    VaultConnection connection =
-        VaultConnection.to(
-            VaultTestConnection.settings(server.uri()),
-            operations -> new AppRoleAuthentication(role.options(), operations));
+  static Stream<Named<Function<RestClient, RestClient.RequestBodySpec>>> requestsWithASecret() {
+    Map<String, String> fields = Map.of("password", SECRET);
+    String json = "{\"password\":\"%s\"}".formatted(SECRET);
+    return Stream.of(
+        named("a map", client -> client.post().uri(OWN).body(fields)),
+        named("a record", client -> client.put().uri(OWN).body(new Login(SECRET))),
+        named("a string", client -> client.post().uri(OWN).body(json)),
+        named("bytes", client -> client.post().uri(OWN).body(json.getBytes(UTF_8))),
+        named(
+            "a generic type",
+            client -> client.post().uri(OWN).body(fields, new ParameterizedTypeReference<>() {})),
+        named(
+            "a changed copy of the client",
+            client ->
+                client
+                    .mutate()
+                    .clone()
+                    .defaultHeader("X-Team", "shop")
+                    .build()
+                    .method(HttpMethod.POST)
+                    .uri(OWN)
+                    .header("X-Proof", SECRET)
+                    .body(fields)));
+  }
 
-    if (ClassUtils.isPresent("org.springframework.vault.client.VaultClient", null)) {
-      assertThatThrownBy(() -> connection.get("auth/token/lookup-self"))
-          .hasMessageContaining("would log its credentials");
-      ((Logger) LoggerFactory.getLogger(REST_CLIENT)).setLevel(Level.INFO);
+  record Login(String password) {}
+
+  @ParameterizedTest
+  @MethodSource("requestsWithASecret")
+  void sendsButDoesNotLogTheBodyOfAnApplicationsOwnLogin(
+      Function<RestClient, RestClient.RequestBodySpec> request) {
+    try (FakeVault vault = new FakeVault().answers(OWN, 200, DOCUMENT);
+        VaultConnection connection =
+            VaultConnection.to(
+                VaultTestConnection.settings(vault.uri()),
+                client ->
+                    () -> VaultToken.of(request.apply(client).retrieve().body(String.class)))) {
+      connection.get("secret/x");
+
+      assertThat(vault.requests())
+          .anyMatch(it -> it.endsWith("%s null {\"password\":\"%s\"}".formatted(OWN, SECRET)))
+          .contains("GET secret/x %s ".formatted(DOCUMENT));
     }
-    assertThat(connection.get("auth/token/lookup-self").isSuccess()).isTrue();
-    connection.close();
-
-    assertThat(recorder.text()).contains("returned status 200").doesNotContain(role.secretId());
+    assertThat(recorder.text()).contains("Writing [[B@");
+    assertThat(recorder.text()).doesNotContain(SECRET, DOCUMENT);
   }
 
   @Test
   void detectsALeak() {
-    BaoServer server = BaoServer.shared();
-    RestOperations plain =
-        VaultClients.createRestTemplate(
-            VaultEndpoint.from(server.uri()), new JdkClientHttpRequestFactory());
-    assertThat(plain).isInstanceOf(RestTemplate.class);
+    RestClient plain = RestClient.create(BaoServer.shared().uri());
 
     assertThatThrownBy(
-            () -> plain.postForObject("auth/approle/login", Map.of("x", SECRET), Map.class))
-        .isNotNull();
+            () ->
+                plain
+                    .post()
+                    .uri("/v1/" + OWN)
+                    .body(Map.of("x", SECRET))
+                    .retrieve()
+                    .toBodilessEntity())
+        .isInstanceOf(RestClientResponseException.class);
 
     assertThat(recorder.text()).contains(SECRET);
   }

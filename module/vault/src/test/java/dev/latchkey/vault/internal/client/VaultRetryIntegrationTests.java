@@ -23,7 +23,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.retry.RetryPolicy;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Startup before the server is available. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -179,14 +179,12 @@ final class VaultRetryIntegrationTests {
         .multiplier(1.5);
   }
 
-  private static Function<RestOperations, ClientAuthentication> token(String token) {
+  private static Function<RestClient, ClientAuthentication> token(String token) {
     return VaultTestConnection.token(token);
   }
 
   private static VaultConnection connection(
-      URI uri,
-      @Nullable RetryPolicy retries,
-      Function<RestOperations, ClientAuthentication> login) {
+      URI uri, @Nullable RetryPolicy retries, Function<RestClient, ClientAuthentication> login) {
     VaultSettings settings = VaultTestConnection.settings(uri);
     return VaultConnection.to(
         new VaultSettings(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClientThreads;
 import dev.latchkey.test.internal.RecordingProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Tokens that expire within seconds, while an application reads continuously. */
 final class VaultSessionIntegrationTests {
@@ -56,12 +57,11 @@ final class VaultSessionIntegrationTests {
             course(appRole(Map.of("token_ttl", "6s", "token_type", "batch"))),
             course(appRole(Map.of("token_ttl", "6s", "token_no_default_policy", true), bare())),
             course(
-                operations ->
-                    VaultTestConnection.token(token(Map.of("period", "8s"))).apply(operations)),
+                client -> VaultTestConnection.token(token(Map.of("period", "8s"))).apply(client)),
             course(
-                operations -> {
+                client -> {
                   write(file, token(Map.of("ttl", "10s", "explicit_max_ttl", "10s")));
-                  return VaultTestConnection.tokenFile(file).apply(operations);
+                  return VaultTestConnection.tokenFile(file).apply(client);
                 }));
     Instant rewritten = Instant.now().plusSeconds(6);
     await().until(() -> Instant.now().isAfter(rewritten));
@@ -120,6 +120,7 @@ final class VaultSessionIntegrationTests {
   @Test
   void revokesTheTokenOfALoginDuringClose() {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
+      ClientThreads threads = ClientThreads.fromNowOn();
       VaultConnection connection =
           VaultConnection.to(
               VaultTestConnection.settings(proxy.uri()), appRole(Map.of("token_ttl", "1h")));
@@ -136,6 +137,7 @@ final class VaultSessionIntegrationTests {
           .havingRootCause()
           .withMessage("Vault is no longer available: the application has stopped");
       assertThat(proxy.requests()).last().isEqualTo("POST /v1/auth/token/revoke-self");
+      threads.awaitTheirEnd();
     }
   }
 
@@ -143,7 +145,7 @@ final class VaultSessionIntegrationTests {
   private record Course(List<String> failures, long logins, long renewals, long refusals) {}
 
   private CompletableFuture<Course> course(
-      Function<RestOperations, ClientAuthentication> authentication) {
+      Function<RestClient, ClientAuthentication> authentication) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (RecordingProxy proxy = RecordingProxy.before(server);
@@ -172,7 +174,7 @@ final class VaultSessionIntegrationTests {
         task -> new Thread(task).start());
   }
 
-  private Function<RestOperations, ClientAuthentication> appRole(Map<String, ?> settings) {
+  private Function<RestClient, ClientAuthentication> appRole(Map<String, ?> settings) {
     return appRole(settings, policy);
   }
 
@@ -181,7 +183,7 @@ final class VaultSessionIntegrationTests {
     return server.policy("path \"%s/*\" { capabilities = [\"read\"] }".formatted(mount));
   }
 
-  private Function<RestOperations, ClientAuthentication> appRole(
+  private Function<RestClient, ClientAuthentication> appRole(
       Map<String, ?> settings, String policy) {
     if (!server.get("sys/auth").has("approle/")) {
       server.post("sys/auth/approle", Map.of("type", "approle"));

@@ -16,7 +16,7 @@ import org.springframework.vault.authentication.AppRoleAuthenticationOptions.Sec
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.authentication.TokenAuthentication;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Connections for tests. */
 public final class VaultTestConnection {
@@ -50,12 +50,12 @@ public final class VaultTestConnection {
     return connection;
   }
 
-  public static Function<RestOperations, ClientAuthentication> token(String token) {
+  public static Function<RestClient, ClientAuthentication> token(String token) {
     return login -> new TokenAuthentication(token);
   }
 
   /** Reads the token from the file at each login. */
-  public static Function<RestOperations, ClientAuthentication> tokenFile(Path file) {
+  public static Function<RestClient, ClientAuthentication> tokenFile(Path file) {
     return login -> () -> VaultToken.of(read(file));
   }
 
@@ -120,18 +120,16 @@ public final class VaultTestConnection {
   }
 
   public record AppRole(String roleId, String secretId)
-      implements Function<RestOperations, ClientAuthentication> {
+      implements Function<RestClient, ClientAuthentication> {
 
     @Override
-    public ClientAuthentication apply(RestOperations login) {
-      return new AppRoleAuthentication(options(), SilentRestClient.of(login));
-    }
-
-    AppRoleAuthenticationOptions options() {
-      return AppRoleAuthenticationOptions.builder()
-          .roleId(RoleId.provided(roleId))
-          .secretId(SecretId.provided(secretId))
-          .build();
+    public ClientAuthentication apply(RestClient login) {
+      return new AppRoleAuthentication(
+          AppRoleAuthenticationOptions.builder()
+              .roleId(RoleId.provided(roleId))
+              .secretId(SecretId.provided(secretId))
+              .build(),
+          login);
     }
   }
 }

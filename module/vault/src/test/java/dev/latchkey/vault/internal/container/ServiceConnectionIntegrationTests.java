@@ -7,8 +7,11 @@ import static org.mockito.Mockito.mock;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ClientThreads;
+import dev.latchkey.vault.VaultConnectionDetails;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -48,6 +51,16 @@ class ServiceConnectionIntegrationTests {
     assertThat(orders.decrypt(card, new byte[0])).containsExactly(7);
     assertThat(BaoServer.shared().get("secret/data/container").at("/data/data/password").asString())
         .isEqualTo(password);
+  }
+
+  @Test
+  void enablesTransitAndLeavesNoThread(@Autowired VaultConnectionDetails details) {
+    ClientThreads threads = ClientThreads.fromNowOn();
+
+    ((DevServer) details).enableTransit("transit-without-thread");
+
+    threads.awaitTheirEnd();
+    assertThat(BaoServer.shared().get("sys/mounts").has("transit-without-thread/")).isTrue();
   }
 
   private static GenericContainer<?> container(BaoServer server) {

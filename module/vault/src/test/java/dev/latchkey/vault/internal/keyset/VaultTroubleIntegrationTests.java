@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** An outage of the server fails no operation, and rotation continues afterwards. */
 final class VaultTroubleIntegrationTests {
@@ -296,7 +296,7 @@ final class VaultTroubleIntegrationTests {
   }
 
   private VaultConnection connection(
-      URI uri, Function<RestOperations, ClientAuthentication> authentication) {
+      URI uri, Function<RestClient, ClientAuthentication> authentication) {
     return VaultConnection.to(
         VaultTestConnection.withShortTimeouts(
             VaultTestConnection.settings(uri, PROOF_INTERVAL, REFRESH_INTERVAL.dividedBy(2))),
@@ -304,7 +304,7 @@ final class VaultTroubleIntegrationTests {
         nanoTime::get);
   }
 
-  private static Function<RestOperations, ClientAuthentication> token(String token) {
+  private static Function<RestClient, ClientAuthentication> token(String token) {
     return VaultTestConnection.token(token);
   }
 
@@ -317,7 +317,7 @@ final class VaultTroubleIntegrationTests {
         .stringValue();
   }
 
-  private Function<RestOperations, ClientAuthentication> appRole(String longest) {
+  private Function<RestClient, ClientAuthentication> appRole(String longest) {
     return VaultTestConnection.appRole(server, allowAll(), longest);
   }
 

@@ -107,7 +107,7 @@ final class RejectedLoginTests {
     try (VaultConnection connection =
         VaultConnection.to(
             VaultTestConnection.settings(vault.uri()),
-            operations -> new UsernamePasswordAuthentication(options, operations))) {
+            client -> new UsernamePasswordAuthentication(options, client))) {
       assertThat(failure(connection))
           .hasMessageContaining("rejected the login at auth/ldap/eu/login with status 403")
           .hasMessageNotContaining("canary");
@@ -119,7 +119,7 @@ final class RejectedLoginTests {
     try (VaultConnection connection =
         VaultConnection.to(
             VaultTestConnection.settings(vault.uri()),
-            operations ->
+            client ->
                 () -> {
                   throw new IllegalStateException("The key store is locked");
                 })) {

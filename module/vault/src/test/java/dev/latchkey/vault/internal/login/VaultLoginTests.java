@@ -13,6 +13,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.test.internal.ClientThreads;
 import dev.latchkey.vault.LoginFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -327,11 +328,11 @@ final class VaultLoginTests {
             new VaultLoginProperties.GcpCredentials("file:" + file, null),
             "gcp");
     LoginFactory login =
-        operations ->
+        client ->
             GcpIamLogin.with(
                 properties,
                 "shop",
-                operations,
+                client,
                 InstantiatingHttpJsonChannelProvider.newBuilder().setEndpoint(address()).build());
     bootstrap.register(LoginFactory.class, InstanceSupplier.of(login));
   }
@@ -363,8 +364,9 @@ final class VaultLoginTests {
   void failsWhenThePlatformProvidesNoIdentity() {
     with("authentication", "azure-msi");
     with("azure-msi.role", "shop");
-    with("azure-msi.identity-token-service", "http://127.0.0.1:1/identity");
-    with("azure-msi.metadata-service", "http://127.0.0.1:1/instance");
+    with("azure-msi.identity-token-service", address() + "/identity");
+    with("azure-msi.metadata-service", address() + "/instance");
+    server.stop(0);
 
     assertThatThrownBy(this::read)
         .isInstanceOf(LatchkeyException.class)
@@ -503,11 +505,16 @@ final class VaultLoginTests {
     bootstrap.register(
         LoginFactory.class,
         InstanceSupplier.of(
-            operations ->
+            client ->
                 () ->
                     VaultToken.of(
                         String.valueOf(
-                            operations.postForObject("auth/own/login", "{}", String.class)))));
+                            client
+                                .post()
+                                .uri("auth/own/login")
+                                .body("{}")
+                                .retrieve()
+                                .body(String.class)))));
     answers.put("/v1/auth/own/login", "own-token");
 
     try (Backend backend =
@@ -518,8 +525,9 @@ final class VaultLoginTests {
     assertThat(tokens).containsOnly("own-token");
   }
 
-  /** Logs in, reads with the token and renews it. Returns the login requests. */
+  /** Logs in, reads with the token, renews it, and leaves no thread. Returns the login requests. */
   private String logsIn(String path) {
+    ClientThreads threads = ClientThreads.fromNowOn();
     String login = "/v1/auth/%s/login".formatted(path);
     String renewal = "/v1/auth/token/renew-self";
     String token =
@@ -532,6 +540,7 @@ final class VaultLoginTests {
           .containsEntry("x", "read");
       await().until(() -> headers.containsKey(renewal));
     }
+    threads.awaitTheirEnd();
     assertThat(tokens).containsOnly("t");
     if (!bootstrap.isRegistered(LoginFactory.class)) {
       assertNamesThePropertyOfAWrongPath(path);
