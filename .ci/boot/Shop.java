@@ -6,6 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Uses a keyset and a lookup, for .ci/older-spring-boot. */
 @SpringBootApplication
@@ -18,7 +19,9 @@ public class Shop implements CommandLineRunner {
   String password;
 
   public static void main(String[] arguments) {
-    SpringApplication.run(Shop.class, arguments).close();
+    try (ConfigurableApplicationContext shop = SpringApplication.run(Shop.class, arguments)) {
+      System.out.println("Started with RabbitMQ: " + shop.containsBean("rabbitTemplate"));
+    }
   }
 
   @Override

@@ -8,8 +8,8 @@
   <version>0</version>
 
   <properties>
-    <spring-boot.version>4.1.0</spring-boot.version>
-    <spring-vault.version>4.0.0</spring-vault.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-vault.version>4.1.2</spring-vault.version>
   </properties>
 
   <dependencyManagement>
@@ -43,9 +43,8 @@
       <version>${spring-vault.version}</version>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>3.0.2</version>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-json</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.crypto.tink</groupId>
@@ -53,4 +52,17 @@
       <version>1.24.0</version>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The starter for RabbitMQ before Spring Boot 4.2. -->
+      <id>rabbitmq</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-amqp</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

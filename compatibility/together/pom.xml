@@ -125,4 +125,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- For .ci/older-spring-boot. They change only this module, so the others keep their class paths. -->
+  <profiles>
+    <profile>
+      <id>lowest-spring-boot</id>
+      <properties>
+        <spring-boot.version>4.1.0</spring-boot.version>
+        <!-- The first release whose BOM has a supported Spring Vault. -->
+        <spring-cloud.version>2025.1.4</spring-cloud.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>lowest-spring-vault</id>
+      <properties>
+        <spring-vault.version>4.0.4</spring-vault.version>
+      </properties>
+    </profile>
+  </profiles>
 </project>
