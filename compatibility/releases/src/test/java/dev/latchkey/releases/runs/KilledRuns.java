@@ -69,11 +69,10 @@ class KilledRuns {
     resumeInBothVersions(notes);
   }
 
-  /** The release resumes at such an ID, although it stores none itself. */
   private static void resumeInBothVersions(Notes notes) throws Exception {
     killAndFinish(notes, CURRENT, release(), release());
     notes.rotate(CURRENT);
-    killAndFinish(notes, CURRENT, CURRENT, release());
+    killAndFinish(notes, release(), CURRENT, release());
   }
 
   private static String release() throws Exception {

@@ -33,11 +33,6 @@ record Notes(Path store, List<String> urls, Class<?> entity) {
   private static final Pattern END =
       Pattern.compile("of the rows of .*, done: .*|with keyset notes: done: .* failed");
 
-  /** Versions differ in which pass writes a value. */
-  private static final Pattern WRITTEN =
-      Pattern.compile(
-          "(\\d+)( \\S+) now and (\\d+) (?:with earlier columns|earlier \\(along with a blind index or another column of the row\\))");
-
   Notes(Path store, List<String> urls) {
     this(store, urls, NoteApplication.Note.class);
   }
@@ -102,12 +97,8 @@ record Notes(Path store, List<String> urls, Class<?> entity) {
     String[] arguments = Stream.concat(Stream.of(action), Stream.of(KEYSET)).toArray(String[]::new);
     return END.matcher(start(version, exitCode, arguments))
         .results()
-        .map(line -> WRITTEN.matcher(line.group()).replaceAll(Notes::sum))
+        .map(MatchResult::group)
         .toList();
-  }
-
-  private static String sum(MatchResult written) {
-    return (Long.parseLong(written.group(1)) + Long.parseLong(written.group(3))) + written.group(2);
   }
 
   /** Returns the output. */
@@ -121,15 +112,13 @@ record Notes(Path store, List<String> urls, Class<?> entity) {
             "--entity=" + entity.getName(),
             "--spring.main.web-application-type=none",
             "--logging.level.dev.latchkey.reencryption=info",
+            "--latchkey.reencryption.allowed-triggers=counted",
             "--latchkey.store.type=file",
             "--latchkey.store.file.directory=" + store,
             "--latchkey.store.file.key=" + store + ".key",
             "--latchkey.keysets.notes.template=AES256_GCM",
             "--latchkey.keysets.index.template=HMAC_SHA256_PRF");
     java.command().addAll(List.of(arguments));
-    if (version.equals(CURRENT)) { // a release may not have the property
-      java.command().add("--latchkey.reencryption.allowed-triggers=counted");
-    }
     Process process = java.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(exitCode);

@@ -18,7 +18,7 @@ record GoalResults(Path home, BaoServer server) {
 
   private static final Pattern PRINTED =
       Pattern.compile(
-          "(?m)^(?:ok|PROBLEM) +\\S+|^Skipped \\S+(?=:)|^Checked: .*|^Wrote .*|^path \"[^\"]*\"|add -N|-Dargs=put (?!--missing)[^'\"]+");
+          "(?m)^(?:ok|PROBLEM) +\\S+|^Skipped \\S+(?=:)|^Checked: .*|^Wrote .*|^path \"[^\"]*\"|add -N|-Dargs=put [^'\"]+");
 
   /** Leaves no file behind, and gives each run a mount of its own. */
   Set<String> of(MavenBuilds build, InstalledPlugin plugin) throws Exception {

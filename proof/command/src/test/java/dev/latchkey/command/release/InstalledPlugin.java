@@ -45,8 +45,6 @@ record InstalledPlugin(Path repository, String version) {
       jar.putNextEntry(new JarEntry(DESCRIPTOR));
       jar.write(descriptor.getBytes(UTF_8));
     }
-    // Maven 3.8 adds this library to each plugin
-    plugin.install("org.codehaus.plexus", "plexus-utils", "1.1", new Manifest()).close();
     plugin.install("com.example", "core", "1", new Manifest()).close();
     plugin.install("com.example", "api", "1", new Manifest()).close();
     plugin.install("dev.latchkey", "latchkey-core", "1", new Manifest()).close();
