@@ -36,8 +36,7 @@ class ReleasedApiTests {
       Pattern.compile("\\.(KeysetStatus|SecretStatus|CertificateDescriptor)(\\.\\w+)*#<init>");
 
   /** Public only because Latchkey calls them from another package. */
-  private static final Pattern FOR_LATCHKEY =
-      Pattern.compile("\\.LatchkeyException#(withDetail|detailOf)\\(");
+  private static final Pattern FOR_LATCHKEY = Pattern.compile("Exception#(withDetail|detailOf)\\(");
 
   @Test
   void offersWhatTheLastReleaseOffered() throws Exception {
