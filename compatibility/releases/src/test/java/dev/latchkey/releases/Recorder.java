@@ -9,12 +9,16 @@ import dev.latchkey.releases.fields.FieldRecording;
 import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.PinRecording;
 import dev.latchkey.releases.keysets.ShiftedVault;
+import dev.latchkey.releases.mailboxes.MailboxRecording;
 import dev.latchkey.releases.members.DatabaseNameRecording;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.MemberRecording;
+import dev.latchkey.releases.members.MissedRowRecording;
 import dev.latchkey.releases.payees.DecryptRecording;
+import dev.latchkey.releases.payees.NullRecording;
 import dev.latchkey.releases.payees.PauseRecording;
 import dev.latchkey.releases.payees.PayeeRecording;
+import dev.latchkey.releases.positions.PositionRecording;
 import dev.latchkey.releases.stores.AwsStore;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.stores.VaultStore;
@@ -41,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the jars of a release, and saves what they store below {@code recorded}. The build does not
- * run it: CONTRIBUTING.md has the command.
+ * run it: compatibility/README.md has the command.
  */
 class Recorder {
 
@@ -50,7 +54,8 @@ class Recorder {
           + "unfinished-tables,development-ca,members,next-columns,"
           + "tokens-embedded,tokens-vault,tokens-aws,fills,database-names,no-next-key,"
           + "jdbc-master-key,table-keys,pins,contacts,payees,paused,"
-          + "shared-fence,null-first,decrypted-null";
+          + "shared-fence,null-first,decrypted-null,"
+          + "ignored-fields,positions,written-null,missed-rows";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -100,6 +105,10 @@ class Recorder {
         case "paused" -> run(PauseRecording.class, "all", recording, store, Map.of());
         case "null-first" -> run(ContactRecording.class, "null-first", recording, store, Map.of());
         case "decrypted-null" -> run(DecryptRecording.class, "all", recording, store, Map.of());
+        case "written-null" -> run(NullRecording.class, "all", recording, store, Map.of());
+        case "ignored-fields" -> run(MailboxRecording.class, "all", recording, store, Map.of());
+        case "positions" -> run(PositionRecording.class, "all", recording, store, Map.of());
+        case "missed-rows" -> run(MissedRowRecording.class, "all", recording, store, Map.of());
         case "shared-fence" -> {
           run(KeysetRecording.class, "begin", recording, store, clockSetBack());
           ((VaultStore) store).denyTrimming();

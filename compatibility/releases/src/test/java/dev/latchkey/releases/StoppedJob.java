@@ -1,6 +1,5 @@
 package dev.latchkey.releases;
 
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 import org.springframework.boot.SpringApplication;
@@ -8,7 +7,7 @@ import org.springframework.boot.SpringApplication;
 /** Holds a re-encryption until the application has closed, so that its job is unfinished. */
 public final class StoppedJob {
 
-  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final Semaphore stopped = new Semaphore(0);
 
   private StoppedJob() {}
 
@@ -18,7 +17,7 @@ public final class StoppedJob {
     LongConsumer observer =
         id -> {
           if (id == row) {
-            job.stopped.countDown();
+            job.stopped.release();
             new Semaphore(0).acquireUninterruptibly();
           }
         };
@@ -27,8 +26,8 @@ public final class StoppedJob {
     return job;
   }
 
-  /** Waits until the re-encryption has reached the row. */
+  /** Waits until one more re-encryption has reached the row. */
   public void await() throws InterruptedException {
-    stopped.await();
+    stopped.acquire();
   }
 }

@@ -11,12 +11,14 @@ import dev.latchkey.releases.members.MemberApplication;
 import dev.latchkey.releases.stores.Store;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import tools.jackson.databind.JsonNode;
 
 /** Opens the hidden index columns, failed rows and interrupted decryptions of each release. */
 class StoredMembersTests {
@@ -89,6 +92,35 @@ class StoredMembersTests {
               .until(() -> ids(factory, "phone", "" + FillRecording.MEMBERS), answer -> true);
 
       assertThat(firstAnswer).containsExactly(FillRecording.MEMBERS);
+    }
+  }
+
+  static List<Recording> missedRows() throws IOException {
+    return Recording.of("missed-rows");
+  }
+
+  /** Any other run keeps its requester when an operator resumes it. */
+  @ParameterizedTest
+  @MethodSource("missedRows")
+  void recognizesTheRunForRowsWithoutAnIndexAndLetsAnOperatorTakeItOver(
+      Recording recording, @TempDir Path work) throws Exception {
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            MemberApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+      Callable<JsonNode> run = () -> MemberApplication.job(application, "phone-index");
+      JsonNode paused = await().until(run, it -> it.has("by"));
+      assertThat(Files.readString(Path.of("../../docs/internals/formats.md")))
+          .contains("`%s`".formatted(paused.get("by").asString()));
+
+      application.getBean(RotationEndpoint.class).perform("phone-index", "reencrypt", null, null);
+
+      JsonNode end = await().until(run, it -> it.get("complete").asBoolean());
+      assertThat((Object) end.get("startedAt")).isEqualTo(paused.get("startedAt"));
+      assertThat(end.get("by").asString()).startsWith("an operator");
+      EntityManagerFactory factory = application.getBean(EntityManagerFactory.class);
+      for (long id = 1; id <= FillRecording.MEMBERS; id++) {
+        assertThat(ids(factory, "phone", Long.toString(id))).containsExactly(id);
+      }
     }
   }
 

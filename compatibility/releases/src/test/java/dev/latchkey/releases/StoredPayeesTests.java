@@ -98,13 +98,13 @@ class StoredPayeesTests {
     }
   }
 
-  static List<Recording> decryptions() throws IOException {
-    return Recording.of("decrypted-null");
+  static List<Recording> encryptedNulls() throws IOException {
+    return Recording.of("decrypted-null|written-null");
   }
 
   @ParameterizedTest
-  @MethodSource("decryptions")
-  void readsAndMovesTheEncryptedNullThatADecryptionRestored(Recording recording, @TempDir Path work)
+  @MethodSource("encryptedNulls")
+  void readsAndMovesTheEncryptedNullOfAConverter(Recording recording, @TempDir Path work)
       throws Exception {
     List<String> values = new ArrayList<>(ibans);
     values.add(null);

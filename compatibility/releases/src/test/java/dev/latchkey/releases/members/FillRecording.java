@@ -23,7 +23,7 @@ public final class FillRecording {
 
   /** Takes a step and a directory, which it ignores, and the store's properties. */
   public static void main(String[] arguments) throws SQLException {
-    try (Connection other = DriverManager.getConnection(saveWithoutIndex(arguments));
+    try (Connection other = DriverManager.getConnection(save("true", arguments));
         Statement lock = other.createStatement();
         ConfigurableApplicationContext application = MemberApplication.start(Map.of(), arguments)) {
       other.setAutoCommit(false);
@@ -42,8 +42,12 @@ public final class FillRecording {
     }
   }
 
-  /** Returns the URL of the database. */
-  private static String saveWithoutIndex(String[] arguments) {
+  /**
+   * Saves the members, and returns the URL of the database.
+   *
+   * @param withoutIndex the SQL condition for the rows whose phone number gets no index
+   */
+  static String save(String withoutIndex, String[] arguments) {
     try (ConfigurableApplicationContext application =
         MemberApplication.start(Map.of("spring.jpa.hibernate.ddl-auto", "create"), arguments)) {
       application
@@ -54,7 +58,9 @@ public final class FillRecording {
                   entities.persist(new Member(id, id + "@example.com", Long.toString(id)));
                 }
               });
-      application.getBean(JdbcTemplate.class).update("update member set phone_hash = null");
+      application
+          .getBean(JdbcTemplate.class)
+          .update("update member set phone_hash = null where " + withoutIndex);
       return application.getEnvironment().getRequiredProperty("spring.datasource.url");
     }
   }

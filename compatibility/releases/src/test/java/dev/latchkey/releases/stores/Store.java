@@ -31,6 +31,10 @@ public interface Store extends AutoCloseable {
           "payees",
           "paused",
           "decrypted-null",
+          "written-null",
+          "ignored-fields",
+          "positions",
+          "missed-rows",
           "table-keys",
           "next-columns" ->
           new DatabaseStore(work);
