@@ -1,6 +1,7 @@
 #!/bin/sh
 # Builds the required modules and runs a benchmark:
 #
+#   benchmarks/run.sh aot-cache [rounds [paths [latency]]]
 #   benchmarks/run.sh [--conscrypt] calls [JMH options]
 #   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh database-work [rows...]
@@ -33,6 +34,9 @@ module=benchmarks
 options=
 [ $# -eq 0 ] || shift
 case $what in
+  aot-cache)
+    options=-Daot-cache=true
+    main=dev.latchkey.benchmarks.StartUp ;;
   calls) main=dev.latchkey.benchmarks.Calls ;;
   calls-in-turns) main=dev.latchkey.benchmarks.CallsInTurns ;;
   database-work)

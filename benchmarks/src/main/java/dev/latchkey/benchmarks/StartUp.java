@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Measures what the starter adds to the startup of a web application with the actuator, compared
  * with reading the same paths over TLS by hand and with Spring Cloud Vault. The arguments are the
  * number of rounds (default: 15), the number of paths (default: 20), and the latency in
- * milliseconds (default: 20).
+ * milliseconds (default: 20). With the system property {@code aot-cache}, it compares startups with
+ * and without an AOT cache instead.
  */
 public final class StartUp {
 
@@ -25,6 +26,9 @@ public final class StartUp {
   private static final List<String> WITHOUT_LATCHKEY = List.of("latchkey-", "tink-");
   private static final List<String> WITHOUT_SPRING_CLOUD =
       List.of("spring-cloud-", "latchkey-test-");
+
+  private static final String EMPTY = "Empty";
+  private static final String KEYSET = "Latchkey with a keyset";
 
   private StartUp() {}
 
@@ -41,9 +45,27 @@ public final class StartUp {
             "secret/data/path" + path, Map.of("data", Map.of("app.value" + path, "v" + path)));
       }
       server.post("sys/mounts/transit", Map.of("type", "transit"));
-      new StartUpRounds(rounds, () -> distant.requests().size(), certificate.trustOptions())
-          .measure(applications(distant.uri(), server.rootToken(), paths), ReadingByHand.NAME);
+      List<Application> all = applications(distant.uri(), server.rootToken(), paths);
+      StartUpRounds starts =
+          new StartUpRounds(rounds, () -> distant.requests().size(), certificate.trustOptions());
+      if (Boolean.getBoolean("aot-cache")) {
+        starts.measure(withAndWithoutCache(all), EMPTY);
+      } else {
+        starts.measure(all, ReadingByHand.NAME);
+      }
     }
+  }
+
+  private static List<Application> withAndWithoutCache(List<Application> all) {
+    return all.stream()
+        .filter(each -> List.of(EMPTY, KEYSET).contains(each.name()))
+        .flatMap(
+            each ->
+                Stream.of(
+                    each,
+                    new Application(
+                        each.name() + ", with a cache", each.without(), each.arguments(), true)))
+        .toList();
   }
 
   private static List<Application> applications(URI uri, String token, int paths) {
@@ -52,7 +74,7 @@ public final class StartUp {
         Stream.concat(lookups.stream(), Stream.of("--latchkey.keysets.orders.template=AES256_GCM"))
             .toList();
     return List.of(
-        new Application("Empty", WITHOUT_BOTH, List.of(), false),
+        new Application(EMPTY, WITHOUT_BOTH, List.of(), false),
         new Application(
             "Latchkey, with nothing configured", WITHOUT_SPRING_CLOUD, List.of(), false),
         new Application(
@@ -62,8 +84,7 @@ public final class StartUp {
             false),
         new Application("Spring Cloud Vault", WITHOUT_LATCHKEY, imports(uri, token, paths), false),
         new Application("Latchkey", WITHOUT_SPRING_CLOUD, lookups, false),
-        new Application("Latchkey with a keyset", WITHOUT_SPRING_CLOUD, keyset, false),
-        new Application("The same with class data sharing", WITHOUT_SPRING_CLOUD, keyset, true));
+        new Application(KEYSET, WITHOUT_SPRING_CLOUD, keyset, false));
   }
 
   private static List<String> lookups(URI uri, String token, int paths) {

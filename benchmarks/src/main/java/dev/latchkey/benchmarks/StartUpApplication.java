@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 @EnableAutoConfiguration
 public class StartUpApplication {
 
-  static final String READY = "ready after ms, heap, other memory, threads: ";
+  static final String READY = "ready after ms, heap, other memory, threads, processor ms: ";
 
   /** A library that decrypts on first use has to do so before the time is taken. */
   private static void readValues(Environment environment) {
@@ -36,15 +36,18 @@ public class StartUpApplication {
         SpringApplication.run(StartUpApplication.class, arguments)) {
       readValues(context.getEnvironment());
       long time = System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
+      long processorTime =
+          ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
       MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
       memory.gc();
       System.out.printf(
-          "%s%d %d %d %d%n",
+          "%s%d %d %d %d %d%n",
           READY,
           time,
           memory.getHeapMemoryUsage().getUsed() / 1024,
           memory.getNonHeapMemoryUsage().getUsed() / 1024,
-          ManagementFactory.getThreadMXBean().getThreadCount());
+          ManagementFactory.getThreadMXBean().getThreadCount(),
+          processorTime);
     }
   }
 }

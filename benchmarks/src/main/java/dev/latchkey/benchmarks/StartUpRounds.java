@@ -34,8 +34,6 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
   private static final List<String> UNUSED =
       List.of("conscrypt-", "test-classes", "latchkey-certificates", "bcpkix-", "bcutil-");
 
-  private static final String ARCHIVE = "classes.jsa";
-
   /**
    * @param applications the first one is empty: the others are compared with it
    * @param peer the name of another one that they are compared with
@@ -47,7 +45,16 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
     Path directory = Files.createTempDirectory("latchkey-start");
     List<Application> order = new ArrayList<>(applications);
     try {
-      // round 0 creates the keyset and the archive of classes, and fills the disk cache
+      for (Application application : applications) {
+        if (application.hasCache()) {
+          run(
+              application,
+              List.of(
+                  "-XX:AOTCacheOutput=" + application.cache(), "-Dspring.context.exit=onRefresh"),
+              directory);
+        }
+      }
+      // round 0 creates the keyset, and fills the disk cache
       for (int round = 0; round <= rounds; round++) {
         Collections.shuffle(order);
         for (Application application : order) {
@@ -67,33 +74,40 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
 
   private Start start(Application application, Path directory)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Duser.home=" + directory);
-    command.addAll(options);
-    if (application.sharesClasses()) {
-      command.addAll(
-          Files.exists(directory.resolve(ARCHIVE))
-              ? List.of("-Xshare:on", "-XX:SharedArchiveFile=" + ARCHIVE)
-              : List.of("-XX:ArchiveClassesAtExit=" + ARCHIVE));
-    }
-    command.addAll(List.of("-cp", application.classPath()));
-    command.add(StartUpApplication.class.getName());
-    command.addAll(application.arguments());
-    command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
     int before = requestsSoFar.getAsInt();
-    Process process =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    List<String> output = process.inputReader().lines().toList();
-    if (process.waitFor() != 0) {
-      throw new IllegalStateException(String.join("\n", output));
-    }
+    List<String> output =
+        run(
+            application,
+            application.hasCache()
+                ? List.of("-XX:AOTMode=on", "-XX:AOTCache=" + application.cache())
+                : List.of(),
+            directory);
     int requests = requestsSoFar.getAsInt() - before;
     return output.stream()
         .filter(line -> line.startsWith(StartUpApplication.READY))
         .map(line -> Start.parse(line, requests))
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(String.join("\n", output)));
+  }
+
+  private List<String> run(Application application, List<String> ofCache, Path directory)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-Duser.home=" + directory);
+    command.addAll(options);
+    command.addAll(ofCache);
+    command.addAll(List.of("-cp", application.classPath()));
+    command.add(StartUpApplication.class.getName());
+    command.addAll(application.arguments());
+    command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
+    Process process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    List<String> output = process.inputReader().lines().toList();
+    if (process.waitFor() != 0) {
+      throw new IllegalStateException(String.join("\n", output));
+    }
+    return output;
   }
 
   private static void print(Map<Application, List<Start>> starts, String peer) {
@@ -109,12 +123,13 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
             + " | Mean ratio to \""
             + peer
             + "\" | Median ratio to it, and range | Requests"
-            + " | Added heap, KiB | Added other memory, KiB | Added threads |\n"
-            + "|---|---|---|---|---|---|---|---|---|---|---|");
+            + " | Added heap, KiB | Added other memory, KiB | Added threads"
+            + " | Processor time, ms | Its median ratio, and range |\n"
+            + "|---|---|---|---|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
         (application, each) ->
             System.out.printf(
-                "| %s | %d | %d | %.2f | %s | %s | %s | %d | %d | %d | %d |%n",
+                "| %s | %d | %d | %.2f | %s | %s | %s | %d | %d | %d | %d | %d | %s |%n",
                 application.name(),
                 median(each, Start::time),
                 medianAdded(each, empty),
@@ -125,7 +140,9 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
                 median(each, Start::requests),
                 median(each, Start::heap) - median(empty, Start::heap),
                 median(each, Start::otherMemory) - median(empty, Start::otherMemory),
-                median(each, Start::threads) - median(empty, Start::threads)));
+                median(each, Start::threads) - median(empty, Start::threads),
+                median(each, Start::processorTime),
+                medianRatio(processorTimes(each), processorTimes(empty))));
   }
 
   private static long median(List<Start> starts, ToLongFunction<Start> figure) {
@@ -146,6 +163,10 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
 
   private static long[] times(List<Start> starts) {
     return starts.stream().mapToLong(Start::time).toArray();
+  }
+
+  private static long[] processorTimes(List<Start> starts) {
+    return starts.stream().mapToLong(Start::processorTime).toArray();
   }
 
   /** Returns the median of the ratios within a round, with the lowest and the highest. */
@@ -178,11 +199,13 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
    *
    * @param without prefixes of files that are not on its class path
    * @param arguments the arguments of its main method
-   * @param sharesClasses whether its JVM uses class data sharing, with an archive of its first
-   *     start
+   * @param hasCache whether its JVM starts with the AOT cache of a training run
    */
-  record Application(
-      String name, List<String> without, List<String> arguments, boolean sharesClasses) {
+  record Application(String name, List<String> without, List<String> arguments, boolean hasCache) {
+
+    private String cache() {
+      return name.replaceAll("\\W", "") + ".aot";
+    }
 
     private String classPath() {
       return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -206,16 +229,18 @@ record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options
    * @param heap the heap in use after garbage collection, in KiB
    * @param otherMemory the memory in use outside the heap (classes and code), in KiB
    * @param threads the number of live threads
+   * @param processorTime the time of all threads until the application is ready, in ms
    * @param requests the number of requests to the server
    */
-  private record Start(long time, long heap, long otherMemory, long threads, long requests) {
+  private record Start(
+      long time, long heap, long otherMemory, long threads, long processorTime, long requests) {
 
     static Start parse(String line, int requests) {
       long[] figures =
           Arrays.stream(line.substring(StartUpApplication.READY.length()).split(" "))
               .mapToLong(Long::parseLong)
               .toArray();
-      return new Start(figures[0], figures[1], figures[2], figures[3], requests);
+      return new Start(figures[0], figures[1], figures[2], figures[3], figures[4], requests);
     }
   }
 }

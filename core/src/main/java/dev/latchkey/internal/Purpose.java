@@ -9,5 +9,8 @@ public enum Purpose {
   ACTION,
 
   /** An action that only looks: the process writes nothing to the store. */
-  INSPECTION
+  INSPECTION,
+
+  /** A startup that only writes the JVM's cache of classes: its keys and secrets are invented. */
+  TRAINING
 }

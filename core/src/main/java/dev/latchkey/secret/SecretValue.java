@@ -1,6 +1,7 @@
 package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.AnyField;
 import dev.latchkey.internal.JsonObjects;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
@@ -172,7 +173,9 @@ public final class SecretValue {
    * @since 0.1
    */
   public boolean has(String field) {
-    return values.containsKey(field) || !SecretText.find(values, field).isEmpty();
+    return values.containsKey(field)
+        || values.get("") instanceof AnyField
+        || !SecretText.find(values, field).isEmpty();
   }
 
   /**
@@ -182,6 +185,9 @@ public final class SecretValue {
    * @throws LatchkeyException if there is no such field, or if it has no text
    */
   public String get(String field) {
+    if (values.get("") instanceof AnyField(String invented)) {
+      return invented;
+    }
     Object direct = values.get(field);
     if (direct != null) {
       return SecretText.of(path, field, direct);

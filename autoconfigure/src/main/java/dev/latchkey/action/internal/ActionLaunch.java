@@ -61,13 +61,24 @@ final class ActionLaunch {
    * @param passed the arguments that {@code main} has passed to Spring Boot
    */
   static ActionLaunch begin(
-      SpringApplication application, List<String> commandLine, List<String> passed, Jvm jvm) {
+      SpringApplication application,
+      List<String> commandLine,
+      List<String> passed,
+      Jvm jvm,
+      boolean isTraining) {
     ActionProcess process = new ActionProcess(jvm, commandLine.contains(Option.FORMAT.example()));
     Arguments arguments;
     try {
       arguments = Arguments.of(commandLine);
     } catch (InvalidRequestException ex) {
       throw process.exit(Report.invalid(ex));
+    }
+    if (isTraining) {
+      throw process.exit(
+          Report.error(
+              ExitCode.INVALID,
+              "An action cannot be performed in a training run, which has no real keys",
+              "To write the cache, remove --latchkey.action. To perform the action, remove the system property spring.context.exit."));
     }
     if (!passed.containsAll(arguments.others())) {
       throw process.exit(

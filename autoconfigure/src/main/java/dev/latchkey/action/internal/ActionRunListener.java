@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.TrainingSigns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Turns the startup of an application into an action, if its command line asks for one.
+ * Turns the startup of an application into an action, if its command line asks for one, or into a
+ * training run.
  *
  * <p>Spring Boot 3 creates this class before Latchkey can refuse that version. So it passes no type
  * of Spring Boot 4 as a supertype, which the JVM would load to verify the call.
@@ -31,6 +33,8 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
   private final List<String> passed;
 
   private @Nullable ActionLaunch launch;
+  private boolean isTraining;
+  private @Nullable TrainingLaunch training;
 
   ActionRunListener(SpringApplication application, String[] args) {
     this.application = application;
@@ -40,9 +44,13 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
   @Override
   public void starting(ConfigurableBootstrapContext bootstrapContext) {
     Jvm jvm = Objects.requireNonNull(bootstrapContext.getOrElseSupply(Jvm.class, Jvm::current));
+    isTraining =
+        Objects.requireNonNull(
+                bootstrapContext.getOrElseSupply(TrainingSigns.class, TrainingSigns::ofThisProcess))
+            .areBothPresent();
     List<String> arguments = Arguments.intendAction(passed) ? passed : jvm.options();
     if (Arguments.intendAction(arguments) && !ActionProcess.hasBegun()) {
-      launch = ActionLaunch.begin(application, arguments, passed, jvm);
+      launch = ActionLaunch.begin(application, arguments, passed, jvm, isTraining);
     }
   }
 
@@ -51,6 +59,8 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
       ConfigurableBootstrapContext bootstrapContext, ConfigurableEnvironment environment) {
     if (launch != null) {
       launch.prepare(environment, bootstrapContext);
+    } else if (isTraining) {
+      training = TrainingLaunch.begin(environment, bootstrapContext);
     } else {
       ActionProcess.purpose().ifPresent(it -> ProcessPurpose.set(it, environment));
     }
@@ -58,6 +68,9 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
 
   @Override
   public void contextPrepared(ConfigurableApplicationContext context) {
+    if (training != null) {
+      training.prepare(context);
+    }
     if (launch != null) {
       launch.prepare(context);
     } else if (!ActionProcess.hasBegun()) {
@@ -101,6 +114,8 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
   public void failed(@Nullable ConfigurableApplicationContext context, Throwable exception) {
     if (launch != null) {
       launch.failed(context, exception);
+    } else if (training != null) {
+      training.failed();
     }
   }
 

@@ -2,6 +2,8 @@ package dev.latchkey.autoconfigure.diagnostics;
 
 import dev.latchkey.client.internal.AuthenticationErrors;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.internal.Purpose;
+import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.LookupStatus;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
@@ -54,6 +56,13 @@ final class RejectedLoginFailureAnalyzer implements FailureAnalyzer {
     String problem = problem(failure);
     if (problem == null) {
       return null;
+    }
+    if (ProcessPurpose.in(environment) == Purpose.TRAINING) {
+      return ErrorsPage.analysis(
+          ErrorsPage.LOOKUPS,
+          problem + ". This is a training run, which invents secrets.",
+          "Change nothing in the database. Let the run start without a connection, or give it a login. See Latchkey's docs/reference/performance.md.",
+          failure);
     }
     Set<LookupStatus> lookups = lookups(DATABASE.asPredicate());
     if (lookups.isEmpty()) {

@@ -1,8 +1,10 @@
 package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
@@ -26,7 +28,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <ol>
  *   <li>a {@link SecretSource} bean, for rotating secrets only: properties are read before beans
  *       exist
- *   <li>what a test {@linkplain SuppliedSecrets supplies}
+ *   <li>what a test or a training run {@linkplain SuppliedSecrets supplies}
  *   <li>a source that the application or a module {@linkplain SecretSources registers}
  *   <li>for {@code vault@}, a {@linkplain SecretsWithoutStore sealed file}
  *   <li>for {@code vault@}, the first {@linkplain dev.latchkey.store.StoreProvider#secrets store}
@@ -73,6 +75,10 @@ public final class SourceRegistry {
       Supplier<Backend> backend,
       ListableBeanFactory beans,
       ConfigurableEnvironment environment) {
+    if (ProcessPurpose.in(environment) == Purpose.TRAINING) {
+      return new InventedSecrets(
+          new RotatingOverrides(prefix, environment).writeTo(new MemorySecretSource()));
+    }
     if (storeHas(prefix) && !beans.containsBean("latchkeyBackend")) {
       use(backend); // the application's own store is reported even if a bean replaces it
     }

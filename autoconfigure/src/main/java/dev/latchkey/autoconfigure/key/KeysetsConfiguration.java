@@ -16,6 +16,7 @@ import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.LostKeys;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
@@ -96,6 +97,9 @@ final class KeysetsConfiguration {
             time,
             events,
             ProcessPurpose.in(environment));
+    if (opener.purpose() == Purpose.TRAINING) {
+      return TrainingKeysets.open(opener, definitions.all());
+    }
     Optional<Drill> drill = Drill.in(beans);
     if (drill.isPresent()) {
       return drill.get().open(opener, definitions.all());

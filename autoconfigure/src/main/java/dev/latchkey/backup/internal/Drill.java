@@ -2,10 +2,6 @@ package dev.latchkey.backup.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Causes;
-import dev.latchkey.key.document.internal.KeysetRepository;
-import dev.latchkey.key.document.internal.PublicHalves;
-import dev.latchkey.key.internal.KeysetEditor;
-import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOpener;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
@@ -144,7 +140,8 @@ public final class Drill {
         if (each.access().owns()) {
           lackedKeysets.add(each.id().name());
         } else {
-          addStandIn(each);
+          opener.addStandIn(each);
+          standIns.add(each.id().name());
         }
       }
     }
@@ -164,22 +161,6 @@ public final class Drill {
                             .formatted(name),
                         "For the drill, turn off the code that uses this keyset during startup.")));
     return rotation;
-  }
-
-  /** Beans need the metadata of another owner's keyset, even if they do not use its keys. */
-  private void addStandIn(KeysetDefinition keyset) {
-    KeysetSnapshot keys =
-        new KeysetRepository(store.keysets(), store.keyEncryptionKeys())
-            .create(
-                keyset.id(),
-                KeysetEditor.create(keyset.id(), keyset.template(), keyset.reach().least())
-                    .draft(false))
-            .snapshot();
-    if (keyset.template().family().hasPublicKeys()) {
-      PublicHalves.StoredState ignored =
-          PublicHalves.nextTo(store.keysets()).save(keyset.id(), keys, null);
-    }
-    standIns.add(keyset.id().name());
   }
 
   /**

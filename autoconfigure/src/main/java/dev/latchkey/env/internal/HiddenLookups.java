@@ -54,7 +54,8 @@ public final class HiddenLookups {
   void prepare(ConfigurableEnvironment environment) {
     if (StartupReader.isAheadOfTime()
         || !reader.properties().isEnabled()
-        || InMemory.isTestWithAnyStore(environment)) {
+        || InMemory.isTestWithAnyStore(environment)
+        || ProcessPurpose.in(environment) == Purpose.TRAINING) {
       return;
     }
     new NotEmptyProperties(environment)

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Marks the environment of a process that performs an action. No property can have this effect. */
+/** Marks the environment of an action or a training run. No property can have this effect. */
 public final class ProcessPurpose {
 
   private static final String SOURCE = "latchkeyPurpose:";

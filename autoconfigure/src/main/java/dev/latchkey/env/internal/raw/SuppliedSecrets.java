@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * A property source that supplies secrets in place of the application's own sources. The context
- * customizer adds one to the environment of a test.
+ * A property source that supplies secrets in place of the application's own sources. A test and a
+ * training run have one.
  */
 public interface SuppliedSecrets {
 
-  /** Returns what an environment supplies, which is nothing outside of tests. */
+  /** Returns what an environment supplies, which is usually nothing. */
   static SuppliedSecrets in(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream()
         .map(JasyptWrappers::unwrap)

@@ -40,10 +40,14 @@ final class Generation {
   }
 
   Object primitive(int slot) {
+    requireNo(refusal);
+    return primitives[slot];
+  }
+
+  static void requireNo(@Nullable LatchkeyException refusal) {
     if (refusal != null) {
       throw new IllegalStateException(refusal.getMessage(), refusal);
     }
-    return primitives[slot];
   }
 
   long activeId() {
@@ -55,6 +59,7 @@ final class Generation {
   }
 
   KeyIndex.Key active() {
+    requireNo(refusal);
     return active;
   }
 

@@ -203,6 +203,11 @@ public final class KeysetRegistry {
     entry(name).live.swap(snapshot(name));
   }
 
+  /** Throws as the primitives of a keyset do after {@link #refuseUse}. */
+  public void requireUsable(String name) {
+    entry(name).live.requireUsable();
+  }
+
   /** Declares that the data of a keyset may have keys of another store, as a copy of production. */
   public void expectOtherKeys(String name) {
     entry(name).expectsOtherKeys = true;

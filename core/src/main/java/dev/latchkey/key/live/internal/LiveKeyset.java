@@ -147,6 +147,10 @@ final class LiveKeyset {
     refusal = reason;
   }
 
+  void requireUsable() {
+    Generation.requireNo(refusal);
+  }
+
   void useRawTemplate() {
     isRaw = true;
   }

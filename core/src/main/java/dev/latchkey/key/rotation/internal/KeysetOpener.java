@@ -14,6 +14,8 @@ import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.UsageTotals;
+import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import java.security.SecureRandom;
@@ -90,6 +92,23 @@ public record KeysetOpener(
             .collect(Collectors.toSet());
     Parallel.withThreads(executor -> rotation.open(executor, waiting::contains));
     return rotation;
+  }
+
+  /**
+   * Stores new keys for a keyset whose real keys are out of reach, so that beans get its metadata.
+   * Call it only for a store in memory.
+   */
+  public void addStandIn(KeysetDefinition keyset) {
+    KeysetSnapshot keys =
+        new KeysetRepository(store.keysets(), store.keyEncryptionKeys().get())
+            .create(
+                keyset.id(),
+                KeysetEditor.create(keyset.id(), keyset.template(), keyset.reach().least())
+                    .draft(false))
+            .snapshot();
+    if (keyset.template().family().hasPublicKeys()) {
+      var _ = PublicHalves.nextTo(store.keysets()).save(keyset.id(), keys, null);
+    }
   }
 
   private Rotator rotator(

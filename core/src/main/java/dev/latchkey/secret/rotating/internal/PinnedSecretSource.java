@@ -152,7 +152,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
 
   @Override
   public void write(String path, Map<String, @Nullable Object> fields, long expectedVersion) {
-    if (purpose != Purpose.SERVICE) {
+    if (purpose == Purpose.ACTION || purpose == Purpose.INSPECTION) {
       throw new LatchkeyException(
           "%s in %s lacks a value, and an action does not generate secrets"
               .formatted(path, description()),

@@ -10,7 +10,9 @@ import dev.latchkey.certificates.internal.renewal.CertificateMetrics;
 import dev.latchkey.certificates.internal.renewal.Certificates;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.store.Backend;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
@@ -65,8 +67,10 @@ public final class CertificateAutoConfiguration {
       Followers followers,
       ApplicationTime time,
       EventRelay events) {
+    boolean isTraining = ProcessPurpose.in(environment) == Purpose.TRAINING;
     return Certificates.open(
-        properties.definitions(environment, EntryReader::read),
+        properties.definitions(
+            environment, isTraining ? EntryReader::readWithoutNames : EntryReader::read),
         Authorities.open(backend.getObject(), environment),
         refresh.interval(),
         followers,

@@ -39,12 +39,12 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
   }
 
   /**
-   * Reads the definition without the certificate's names, which may be placeholders that only an
-   * instance resolves.
+   * Reads the definition with the bundle's name instead of the certificate's names, which may be
+   * placeholders that only an instance resolves.
    */
   CertificateDefinition readWithoutNames() {
     return definition(
-        onlyTrusts() ? null : request(new Names(null, List.of(), List.of(), List.of())));
+        onlyTrusts() ? null : request(new Names(name, List.of(), List.of(), List.of())));
   }
 
   private CertificateDefinition definition(@Nullable CertificateRequest request) {

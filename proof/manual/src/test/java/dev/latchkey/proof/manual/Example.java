@@ -71,6 +71,20 @@ record Example(String properties, String java) {
       ApplicationContextInitializer<GenericApplicationContext> beans,
       Consumer<ConfigurableApplicationContext> inspection)
       throws IOException {
+    compile(
+        project,
+        defaults,
+        application -> {
+          application.addInitializers(beans);
+          try (ConfigurableApplicationContext context = application.run()) {
+            inspection.accept(context);
+          }
+        });
+  }
+
+  /** Builds an application with the example, and leaves it to {@code starter}. */
+  void compile(Path project, Map<String, Object> defaults, Consumer<SpringApplication> starter)
+      throws IOException {
     assertThat(properties)
         .as("reaches the servers of the test only")
         .doesNotContainPattern("://(?!127\\.0\\.0\\.1:|localhost:)");
@@ -80,11 +94,7 @@ record Example(String properties, String java) {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(classes, before)) {
       Thread.currentThread().setContextClassLoader(loader);
-      SpringApplication application = application(loader, defaults);
-      application.addInitializers(beans);
-      try (ConfigurableApplicationContext context = application.run()) {
-        inspection.accept(context);
-      }
+      starter.accept(application(loader, defaults));
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }

@@ -13,6 +13,7 @@ import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.sealed.internal.MasterKey;
+import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class FirstExamplesIntegrationTests {
     return withExamples().filter(FirstExamplesIntegrationTests::needsAnEmulator);
   }
 
-  private static Stream<Page> withExamples() {
+  static Stream<Page> withExamples() {
     return Stream.of(
             Stream.of("../README.md", "reference/testing.md").map(Page::of),
             Stream.of("secrets", "keys", "fields", "stores", "operate").flatMap(Page::in),
@@ -84,7 +85,6 @@ class FirstExamplesIntegrationTests {
             sections("operate/re-encrypt.md", "Tenants", "From your own code"),
             sections("operate/destroy.md", "Count other data"),
             sections("reference/endpoint.md", "Secure the endpoint"),
-            sections("reference/performance.md", "Start faster with an AOT cache"),
             sections("internals/extend.md", "Stores and KMSs", "A client"))
         .flatMap(pages -> pages)
         .filter(page -> !NOT_STARTED.contains(page.name()))
@@ -112,6 +112,29 @@ class FirstExamplesIntegrationTests {
   @MethodSource("pagesWithEmulators")
   void startsWithAnEmulator(Page page, @TempDir Path directory) throws Exception {
     start(page.name(), Example.firstOf(page), directory);
+  }
+
+  @Tag("thorough") // starts each example a second time
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("withExamples")
+  void trainsWithoutItsSecretsAndKeys(Page page, @TempDir Path directory) throws Exception {
+    Example shown = Example.firstOf(page);
+    Path files = directory.resolve("secrets");
+    Map<String, Object> defaults = servers.defaults("", files);
+    defaults.put("app.jwt.secret", "${vault@secret/shop#jwt}");
+    try (RecordingProxy vault = RecordingProxy.before(servers.vault)) {
+      new Example(servers.localize(shown.properties(), files), shown.java())
+          .compile(
+              directory.resolve("project"),
+              defaults,
+              application ->
+                  Training.run(
+                      application,
+                      context -> assertHasKeysets(shown, context),
+                      "--latchkey.vault.uri=" + vault.uri()));
+      assertThat(vault.requests()).isEmpty();
+    }
+    assertThat(files.toFile().list()).containsExactly("vault-token");
   }
 
   @Test
@@ -228,6 +251,15 @@ class FirstExamplesIntegrationTests {
 
   private static void assertWorks(Example example, ConfigurableApplicationContext context) {
     assertThat(context.isRunning()).isTrue();
+    assertHasKeysets(example, context);
+    if (example.properties().contains("datasource.")) {
+      JdbcClient database = JdbcClient.create(context.getBean(DataSource.class));
+      assertThat(database.sql("select current_user").query(String.class).single())
+          .isEqualTo("example");
+    }
+  }
+
+  private static void assertHasKeysets(Example example, ConfigurableApplicationContext context) {
     KEYSET
         .matcher(example.properties())
         .results()
@@ -235,10 +267,5 @@ class FirstExamplesIntegrationTests {
             keyset ->
                 assertThat(context.getBean(RotationStatus.class).keysets())
                     .containsKey(keyset.group(1)));
-    if (example.properties().contains("datasource.")) {
-      JdbcClient database = JdbcClient.create(context.getBean(DataSource.class));
-      assertThat(database.sql("select current_user").query(String.class).single())
-          .isEqualTo("example");
-    }
   }
 }

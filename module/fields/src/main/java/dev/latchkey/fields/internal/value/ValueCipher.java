@@ -122,6 +122,10 @@ public record ValueCipher<T>(
    * lost, or reveals the value of another row.
    */
   private byte[] asPlaintext(byte[] bytes, StoredForm form) {
+    if (former != null) { // where the keys are substitutes, the converter's key may be one too
+      ColumnKeys keys = contexts.getFirst().keys();
+      keys.registry().requireUsable(keys.keyset());
+    }
     byte[] stored;
     try {
       stored =
