@@ -61,7 +61,6 @@ record ArchitectureRules(String root) {
     house = room(house, "imports", "key", "store", "internal", "property");
     house = room(house, "env", "secret", "store", "internal", "property");
     house = room(house, "annotation", "key", "secret", "internal", "property");
-    house = room(house, "client", "annotation", "check", "env", "secret", "internal", "property");
     house = room(house, "actuate", "annotation", "internal", "key", "secret");
     house =
         room(
@@ -75,6 +74,7 @@ record ArchitectureRules(String root) {
             "store",
             "internal",
             "property");
+    house = room(house, "client", "annotation", "check", "env", "secret", "internal", "property");
     house =
         room(
             house,
