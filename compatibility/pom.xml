@@ -16,7 +16,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
-    <jasypt-spring-boot.version>4.0.4</jasypt-spring-boot.version>
   </properties>
 
   <dependencies>
@@ -65,7 +64,7 @@
       <!-- What jasypt's starter enables. Without the starter, it affects only the tests that ask for it. -->
       <groupId>com.github.ulisesbocchio</groupId>
       <artifactId>jasypt-spring-boot</artifactId>
-      <version>${jasypt-spring-boot.version}</version>
+      <version>7.3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -62,7 +62,10 @@ public final class SealedStartUp {
         "jasypt-spring-boot",
         ONLY_JASYPT,
         i -> "ENC(%s)".formatted(defaults.encrypt(value(i))),
-        "--jasypt.encryptor.password=benchmark");
+        "--jasypt.encryptor.password=benchmark",
+        // The defaults of version 4, which are far cheaper than those of version 7.
+        "--jasypt.encryptor.algorithm=PBEWITHHMACSHA512ANDAES_256",
+        "--jasypt.encryptor.key-obtention-iterations=1000");
   }
 
   private static Application mounted(Path directory) throws IOException {

@@ -44,6 +44,7 @@ final class BesideJasyptTests {
             "latchkey.store.type=file",
             "spring.profiles.active=prod",
             "latchkey.lookups.follow=" + follows,
+            "jasypt.encryptor.sanitize-actuator=false", // only Latchkey masks
             "spring.jmx.enabled=true",
             "management.endpoints.jmx.exposure.include=env,configprops",
             "management.endpoint.env.show-values=always",

@@ -1,6 +1,9 @@
 package dev.latchkey.compatibility;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
+import com.ulisesbocchio.jasyptspringboot.configuration.StringEncryptorBuilder;
+import com.ulisesbocchio.jasyptspringboot.crypto.StringEncryptor;
+import com.ulisesbocchio.jasyptspringboot.properties.JasyptEncryptorConfigurationProperties;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
@@ -16,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jasypt.util.text.AES256TextEncryptor;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -95,8 +97,10 @@ final class Twin {
 
   /** Encrypts a text if jasypt is present. */
   String encrypted(String text) {
-    AES256TextEncryptor encryptor = new AES256TextEncryptor();
-    encryptor.setPassword(JASYPT_PASSWORD);
+    JasyptEncryptorConfigurationProperties settings = new JasyptEncryptorConfigurationProperties();
+    settings.setPassword(JASYPT_PASSWORD);
+    settings.setKeyObtentionIterations("1000"); // a value names its iterations
+    StringEncryptor encryptor = new StringEncryptorBuilder(settings, "jasypt.encryptor").build();
     return jasypt == Jasypt.ABSENT ? text : "ENC(" + encryptor.encrypt(text) + ")";
   }
 

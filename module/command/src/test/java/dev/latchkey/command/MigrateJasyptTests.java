@@ -89,7 +89,58 @@ class MigrateJasyptTests {
     assertThat(shop.ok("migrate --jasypt-password-file", password)).contains("remove this use");
   }
 
-  /** Encrypts with the password {@code m4ster}, as jasypt's starter does by default. */
+  /** Each value was written by that version of jasypt-spring-boot, with its defaults. */
+  @Test
+  void movesTheDefaultFormatsOfBothVersions() throws IOException {
+    SealedProject shop = new SealedProject(home);
+    shop.configure(
+        """
+        version4.password=ENC(LNQhlYCUrF8T0WaHe+GsL5BnyZVRHdYL+otuh3KKs2agsK9wAgP7PPb29aqmxpRG)
+        version7.password=ENC(SlNCAgAJJ8BqAvPRpB6VmGXYTrY23ABflfz0owDWpYrozxxsW8VHTdzrttIupVIzrC+6r+uiIbbdaHUwvCvV9Zut)
+        """);
+    Path password = Files.writeString(home.resolve("password"), "m4ster");
+
+    shop.ok("migrate --apply --jasypt-password-file", password);
+
+    shop.useKey("first.key");
+    assertThat(shop.ok("secret get --reveal secret/shop").lines())
+        .contains("version4.password: Zk48qLp2-4.0.4", "version7.password: Zk48qLp2-7.3.0");
+  }
+
+  @Test
+  void movesNoCiphertextThatIsEmbeddedInAValue() throws IOException {
+    String part = encrypted("Zk48qLp2-one");
+    TestProject project =
+        new TestProject(home.resolve("shop"))
+            .file("build.gradle", "api 'com.github.ulisesbocchio:jasypt-spring-boot-starter'")
+            .resource(
+                "application.properties",
+                """
+                jasypt.encryptor.property.decrypt-embedded=true
+                spring.datasource.url=jdbc:postgresql://db/shop?password=%s
+                api.token=${API_TOKEN}
+                """
+                    .formatted(part));
+    Path password = Files.writeString(home.resolve("password"), "m4ster");
+    Path variables = Files.writeString(home.resolve("prod.env"), "API_TOKEN=Bearer-" + part);
+
+    Run run =
+        project.run(
+            "migrate",
+            "--jasypt-password-file",
+            password.toString(),
+            "--profiles",
+            "prod",
+            "--env-file",
+            variables.toString());
+
+    assertThat(run.out() + run.err())
+        .contains("spring.datasource.url: a part of it is encrypted with jasypt")
+        .contains("API_TOKEN: a part of it is encrypted with jasypt")
+        .doesNotContain("${vault@", "- com.github.ulisesbocchio");
+  }
+
+  /** Encrypts with the password {@code m4ster}, as version 4 of the starter does. */
   static String encrypted(String text) {
     StandardPBEStringEncryptor jasypt = new StandardPBEStringEncryptor();
     jasypt.setPassword("m4ster");

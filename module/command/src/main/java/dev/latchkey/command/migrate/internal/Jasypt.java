@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.springframework.core.env.Environment;
 
 /**
- * Decrypts values as the application's jasypt does. They are not authenticated, so a value counts
- * only if the possible settings yield exactly one text.
+ * Decrypts values as the application's jasypt does. Only those of {@link JasyptGcm} are
+ * authenticated, so another value counts only if the possible settings yield exactly one text.
  */
 public final class Jasypt {
 
@@ -28,10 +28,12 @@ public final class Jasypt {
 
   private final char[] password;
   private final JasyptSettings settings;
+  private final JasyptGcm gcm;
 
   public Jasypt(char[] password, Environment environment) {
     this.password = Normalizer.normalize(new String(password), Normalizer.Form.NFC).toCharArray();
     this.settings = new JasyptSettings(environment);
+    this.gcm = new JasyptGcm(password, settings); // jasypt does not normalize it for GCM
   }
 
   /** Also tries the settings in the files of the application, and of the modules that it uses. */
@@ -52,9 +54,23 @@ public final class Jasypt {
    */
   public String decrypt(String encrypted, String location) {
     byte[] message = decoded(encrypted.strip());
-    Map<JasyptCipher, String> texts = new HashMap<>();
-    for (JasyptCipher each : settings.candidates()) {
-      each.decrypt(message, password).ifPresent(text -> texts.put(each, text));
+    String text =
+        JasyptGcm.isFormatOf(message)
+            ? gcm.decrypt(message).orElseThrow(() -> notAuthentic(location))
+            : onlyText(message, location);
+    if (PLACEHOLDER.matcher(text).find()) {
+      throw new LatchkeyException(
+          location + " has an encrypted placeholder, which Spring would not expand in a secret",
+          "Nothing was changed. To keep the placeholder, " + BY_HAND);
+    }
+    return text;
+  }
+
+  private String onlyText(byte[] message, String location) {
+    Map<JasyptCipher, String> texts = texts(message, settings.candidates());
+    // The slow candidates are needless after a text that is too long to be chance.
+    if (texts.values().stream().allMatch(text -> text.length() < 8)) {
+      texts.putAll(texts(message, settings.slowCandidates()));
     }
     if (texts.isEmpty()) {
       throw undecryptable(location);
@@ -66,13 +82,15 @@ public final class Jasypt {
         || texts.keySet().stream().anyMatch(settings::mayTruncate)) {
       throw ambiguous(location);
     }
-    String text = texts.values().iterator().next();
-    if (PLACEHOLDER.matcher(text).find()) {
-      throw new LatchkeyException(
-          location + " has an encrypted placeholder, which Spring would not expand in a secret",
-          "Nothing was changed. To keep the placeholder, " + BY_HAND);
+    return texts.values().iterator().next();
+  }
+
+  private Map<JasyptCipher, String> texts(byte[] message, List<JasyptCipher> candidates) {
+    Map<JasyptCipher, String> texts = new HashMap<>();
+    for (JasyptCipher each : candidates) {
+      each.decrypt(message, password).ifPresent(text -> texts.put(each, text));
     }
-    return text;
+    return texts;
   }
 
   /** Base64 of this length practically never has only hexadecimal digits. */
@@ -84,6 +102,16 @@ public final class Jasypt {
     } catch (IllegalArgumentException ex) {
       return new byte[0];
     }
+  }
+
+  private static LatchkeyException notAuthentic(String location) {
+    return new LatchkeyException(
+        location + " cannot be decrypted with this password",
+        """
+        Nothing was changed. The value is encrypted with AES-GCM. Check the password, and that the value is complete.
+        If the application has other settings, set jasypt.encryptor.gcm-secret-key-algorithm and
+        jasypt.encryptor.gcm-max-decryption-iterations to them, also if a bean has them.\
+        """);
   }
 
   private LatchkeyException undecryptable(String location) {
@@ -100,7 +128,7 @@ public final class Jasypt {
             .formatted(
                 String.join(", ", settings.algorithms(true)),
                 unsupported.isEmpty()
-                    ? "a key pair, GCM, a fixed vector or a custom cipher"
+                    ? "a key pair, a suite, the gcm-secret-key properties, a fixed vector or a custom cipher"
                     : String.join(", ", unsupported),
                 BY_HAND));
   }

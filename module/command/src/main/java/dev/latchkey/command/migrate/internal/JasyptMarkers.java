@@ -47,9 +47,10 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
     return Optional.empty();
   }
 
-  /** Whether a value is encrypted, or has an encrypted default. */
+  /** Whether a value is encrypted, or has an encrypted default or another encrypted part. */
   boolean occurIn(String value) {
     return ciphertext(value).isPresent()
+        || occurInText(value)
         || (value.contains("${")
             && prefixes.stream().anyMatch(each -> !each.isEmpty() && value.contains(":" + each)));
   }

@@ -20,10 +20,17 @@ final class JasyptSettings {
 
   private static final String PREFIX = "jasypt.encryptor.";
 
+  private static final String AES = "PBEWITHHMACSHA512ANDAES_256";
+
   private static final Pattern RELEVANT = Pattern.compile("(?i)jasypt|PBEWith");
 
   private static final Pattern ALGORITHM =
       Pattern.compile("(?i)\\bPBEWith(?:Hmac|MD\\d|SHA)[\\w/-]++");
+
+  private static final Pattern KEY_DERIVATION = Pattern.compile("(?i)\\bPBKDF2WithHmac[\\w/]++");
+
+  /** What makes version 7 read values of {@link #AES} although nothing names that algorithm. */
+  private static final Pattern IMPLIES_AES = Pattern.compile("(?i)dual-?read|CompatiblePBEConfig");
 
   /** In a call, an assignment, a property, the default of a placeholder, or XML. */
   private static final Pattern ITERATIONS =
@@ -34,13 +41,12 @@ final class JasyptSettings {
       Pattern.compile("StringFixedSaltGenerator\\(\\s*+(?:\"([^\"]++)\"|(\\w++))");
 
   private static final Pattern OWN_VECTOR =
-      Pattern.compile("FixedIvGenerator|(?:implements|new|object *:|class .*:) *IvGenerator\\b");
+      Pattern.compile(
+          "Fixed\\w*IvGenerator|(?:implements|new|object *:|class .*:) *IvGenerator\\b");
 
-  /** Starts with the defaults of the starter since version 3, and of jasypt itself. */
-  private final Set<String> algorithms =
-      new LinkedHashSet<>(List.of("PBEWITHHMACSHA512ANDAES_256", "PBEWITHMD5ANDDES"));
-
-  private final Set<Integer> iterations = new LinkedHashSet<>(List.of(1000));
+  private final Set<String> algorithms = new LinkedHashSet<>();
+  private final Set<String> keyDerivations = new LinkedHashSet<>(List.of("PBKDF2WithHmacSHA256"));
+  private final Set<Integer> iterations = new LinkedHashSet<>();
   private final Set<String> fixedSalts = new LinkedHashSet<>();
   private final String vectorGenerator;
   private final boolean isVectorInShell;
@@ -48,7 +54,15 @@ final class JasyptSettings {
   private boolean hasOwnVector;
 
   JasyptSettings(Environment environment) {
-    Stream.of("algorithm", "key-obtention-iterations", "salt-generator-classname")
+    Stream.of(
+            "algorithm",
+            "key-obtention-iterations",
+            "salt-generator-classname",
+            "gcm-secret-key-algorithm",
+            "gcm-max-decryption-iterations",
+            "password-gcm-dual-read",
+            "password-gcm-legacy-algorithm")
+        .filter(each -> !property(each, environment).isEmpty())
         .forEach(each -> addMentioned(PREFIX + each + "=" + property(each, environment)));
     vectorGenerator = property("iv-generator-classname", environment);
     isVectorInShell = environment.containsProperty(VECTOR_VARIABLE);
@@ -67,6 +81,10 @@ final class JasyptSettings {
         .matcher(text)
         .results()
         .forEach(each -> algorithms.add(each.group().toUpperCase(Locale.ROOT)));
+    if (IMPLIES_AES.matcher(text).find()) {
+      algorithms.add(AES);
+    }
+    KEY_DERIVATION.matcher(text).results().forEach(each -> keyDerivations.add(each.group()));
     ITERATIONS
         .matcher(text)
         .results()
@@ -95,21 +113,45 @@ final class JasyptSettings {
         .orElse(word);
   }
 
+  /** Starts with the defaults of the starter's versions 3 and 4, and of jasypt itself. */
   List<String> algorithms(boolean supported) {
-    return algorithms.stream().filter(each -> JasyptCipher.supports(each) == supported).toList();
+    return Stream.concat(Stream.of(AES, "PBEWITHMD5ANDDES"), algorithms.stream())
+        .distinct()
+        .filter(each -> JasyptCipher.supports(each) == supported)
+        .toList();
+  }
+
+  Set<String> keyDerivations() {
+    return keyDerivations;
+  }
+
+  /** Returns how many iterations a value of GCM may ask for. A damaged one could take hours. */
+  int maxIterations() {
+    return iterations.stream().reduce(1_000_000, Math::max);
   }
 
   List<JasyptCipher> candidates() {
+    return Stream.concat(Stream.of(1000), iterations.stream())
+        .distinct()
+        .flatMap(count -> algorithms(true).stream().flatMap(each -> candidates(each, count)))
+        .toList();
+  }
+
+  /** Returns what version 7 uses if a project names an algorithm, but no number of iterations. */
+  List<JasyptCipher> slowCandidates() {
+    return algorithms.stream()
+        .filter(each -> iterations.isEmpty() && JasyptCipher.supports(each))
+        .flatMap(each -> candidates(each, each.contains("SHA512") ? 210_000 : 600_000))
+        .toList();
+  }
+
+  private Stream<JasyptCipher> candidates(String algorithm, int count) {
     List<JasyptCipher> all = new ArrayList<>();
-    for (String algorithm : algorithms(true)) {
-      for (int count : iterations) {
-        for (boolean hasVector : List.of(true, false)) {
-          all.add(new JasyptCipher(algorithm, count, null, hasVector));
-          fixedSalts.forEach(salt -> all.add(new JasyptCipher(algorithm, count, salt, hasVector)));
-        }
-      }
+    for (boolean hasVector : List.of(true, false)) {
+      all.add(new JasyptCipher(algorithm, count, null, hasVector));
+      fixedSalts.forEach(salt -> all.add(new JasyptCipher(algorithm, count, salt, hasVector)));
     }
-    return all;
+    return all.stream();
   }
 
   /**

@@ -136,6 +136,12 @@ final class MovedVariables {
         }
         continue;
       }
+      if (encrypted.isEmpty() && markers.occurInText(each.value())) {
+        staying.add(
+            SecretRules.withoutSecrets(each.name())
+                + ": a part of it is encrypted with jasypt; give that part a variable of its own");
+        continue;
+      }
       String field = StoreName.of(each.name());
       String reference = new Secret(target, field, "", "").reference();
       Optional<String> obstacle =

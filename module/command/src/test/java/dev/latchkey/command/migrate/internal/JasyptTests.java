@@ -132,6 +132,8 @@ class JasyptTests {
 
     assertThatThrownBy(() -> decrypt(value, PASSWORD, bean))
         .hasMessageContaining("different texts");
+    assertThatThrownBy(() -> decrypt(value, PASSWORD, "jasypt: new FixedByteArrayIvGenerator(iv)"))
+        .hasMessageContaining("different texts");
 
     // The fixed vector may be for columns only.
     environment
