@@ -15,6 +15,10 @@
   <name>Latchkey Maven Plugin</name>
   <description>The command latchkey as goals of Maven</description>
 
+  <prerequisites>
+    <maven>3.10.0</maven>
+  </prerequisites>
+
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -46,14 +50,15 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Version 4 lacks the XML classes that Maven's own libraries need on the class path of tests. -->
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-utils</artifactId>
-      <version>3.6.4</version>
+      <version>3.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>3.8.1</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -70,6 +75,20 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- An older Maven finds the version that it lacks only in the published POM. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <configuration>
+            <pomElements>
+              <prerequisites>keep</prerequisites>
+            </pomElements>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -77,6 +96,7 @@
         <version>${maven-plugin-tools.version}</version>
         <configuration>
           <goalPrefix>latchkey</goalPrefix>
+          <requiredJavaVersion>${maven.compiler.release}</requiredJavaVersion>
         </configuration>
       </plugin>
       <plugin>

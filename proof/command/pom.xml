@@ -28,7 +28,7 @@
       <!-- CommandComparison runs the Maven plugin on this class path. -->
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-utils</artifactId>
-      <version>3.6.4</version>
+      <version>3.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

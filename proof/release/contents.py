@@ -47,6 +47,8 @@ def file_problems(file: Path, artifact: str, published: set[str]) -> Iterator[st
     elif file.suffix == ".pom":
         if ElementTree.parse(file).find("{*}parent") is not None:
             yield "names a parent, which is not published"
+        if artifact == "latchkey-maven-plugin" and ElementTree.parse(file).find("{*}prerequisites") is None:
+            yield "does not name the Maven that it needs"
         for address in set(re.findall(r'http://[^\s"<]+', file.read_text())) - NAMESPACES:
             yield f"contains {address}, which fails the check nohttp in a project that commits this file"
         for dependency in own_dependencies(file) - published:

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import javax.inject.Inject;
+import javax.inject.Named;
 import org.apache.maven.AbstractMavenLifecycleParticipant;
 import org.apache.maven.MavenExecutionException;
 import org.apache.maven.execution.MavenSession;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * take the plugin from its local repository or from a mirror, where anyone could have published it.
  * An extension has only the classes of Maven, so this one must use no other module.
  */
+@Named("latchkeyw")
 final class LauncherClassPath extends AbstractMavenLifecycleParticipant {
 
   private static final String GROUP = "dev.latchkey";
@@ -76,7 +78,7 @@ final class LauncherClassPath extends AbstractMavenLifecycleParticipant {
           requireNonNull(repositories)
               .resolveDependencies(settings, new DependencyRequest(graph, null))
               .getArtifactResults()) {
-        jars.append(each.getArtifact().getFile().toPath().toRealPath()).append('\n');
+        jars.append(each.getArtifact().getPath().toRealPath()).append('\n');
       }
       Files.writeString(Path.of(given.getProperty(LIST)), jars, APPEND);
     } catch (DependencyResolutionException | IOException ex) {

@@ -34,9 +34,6 @@ record Maven(Path repository) {
       jar.putNextEntry(new JarEntry(DESCRIPTOR));
       jar.write(descriptor.getBytes(UTF_8));
     }
-    // Maven 3.8 adds this library to each plugin
-    Path utilities = maven.install("org.codehaus.plexus", "plexus-utils", "1.1", "");
-    new JarOutputStream(Files.newOutputStream(utilities), new Manifest()).close();
     return maven;
   }
 
