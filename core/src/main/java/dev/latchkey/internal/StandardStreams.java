@@ -41,30 +41,14 @@ public final class StandardStreams {
     return isRedirected(name, System.getProperties(), () -> terminal().isPresent());
   }
 
-  /**
-   * Java 17 names the encoding of a stream only for a terminal. Since Java 19, a redirected stream
-   * has the native encoding, as a terminal outside of Windows does.
-   */
+  /** A redirected stream has the native encoding, as a terminal outside of Windows does. */
   static boolean isRedirected(String name, Properties system, BooleanSupplier hasTerminal) {
-    String encoding = system.getProperty(name + ".encoding");
-    return encoding == null
-        ? system.getProperty("sun." + name + ".encoding") == null
-        : encoding.equals(system.getProperty("native.encoding")) && !hasTerminal.getAsBoolean();
+    return system.getProperty(name + ".encoding", "").equals(system.getProperty("native.encoding"))
+        && !hasTerminal.getAsBoolean();
   }
 
   /** The terminal, if both standard input and standard output are connected to one. */
   public static Optional<Console> terminal() {
-    return Optional.ofNullable(System.console()).filter(StandardStreams::isTerminal);
-  }
-
-  /** Java 22 to 24 have a console for any input. It would read one line of a file. */
-  private static boolean isTerminal(Console console) {
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (NoSuchMethodException ex) {
-      return true; // before Java 22, every console is one
-    } catch (ReflectiveOperationException ex) {
-      throw new IllegalStateException(ex);
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 }

@@ -21,18 +21,11 @@ class StandardStreamsTests {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "sun.stdout.encoding, cp850, false, false",
-    "sun.stderr.encoding, cp850, false, true",
-    "stdout.encoding, cp850, false, false",
-    "stdout.encoding, Cp1252, true, false",
-    "stdout.encoding, Cp1252, false, true"
-  })
-  void leavesATerminalItsEncoding(
-      String property, String encoding, boolean hasTerminal, boolean isRedirected) {
+  @CsvSource({"cp850, false, false", "Cp1252, true, false", "Cp1252, false, true"})
+  void leavesATerminalItsEncoding(String encoding, boolean hasTerminal, boolean isRedirected) {
     Properties system = new Properties();
     system.setProperty("native.encoding", "Cp1252");
-    system.setProperty(property, encoding);
+    system.setProperty("stdout.encoding", encoding);
 
     assertThat(StandardStreams.isRedirected("stdout", system, () -> hasTerminal))
         .isEqualTo(isRedirected);

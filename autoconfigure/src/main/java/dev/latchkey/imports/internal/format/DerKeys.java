@@ -91,11 +91,7 @@ final class DerKeys {
     Cipher cipher;
     try {
       encrypted = new EncryptedPrivateKeyInfo(der);
-      // For PBES2, Java 17 names the cipher only in the parameters.
-      String name =
-          encrypted.getAlgName().startsWith("PBEWith")
-              ? encrypted.getAlgName()
-              : String.valueOf(encrypted.getAlgParameters());
+      String name = encrypted.getAlgName();
       cipher = Cipher.getInstance(name);
       cipher.init(
           Cipher.DECRYPT_MODE,

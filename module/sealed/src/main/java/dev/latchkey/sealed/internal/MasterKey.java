@@ -120,7 +120,7 @@ public final class MasterKey {
     } catch (GeneralSecurityException ex) {
       throw new LatchkeyException(
           "A master key cannot be used in this Java runtime",
-          "Use a runtime with X25519 and AES-GCM, outside of FIPS mode. With jlink before Java 22, add the module jdk.crypto.ec.",
+          "Use a runtime with X25519 and AES-GCM, outside of FIPS mode.",
           ex);
     } finally {
       Arrays.fill(master, (byte) 0);
