@@ -14,6 +14,10 @@
   <name>Latchkey Command</name>
   <description>The command latchkey: prints policies, checks servers, and moves secrets</description>
 
+  <properties>
+    <java-check>dev/latchkey/command/internal/start/JavaCheck</java-check>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>
@@ -109,6 +113,38 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <excludes>
+                <exclude>${java-check}.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- An older Java must be able to load the class that refuses it. -->
+            <id>java-check</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>8</release>
+              <includes>
+                <include>${java-check}.java</include>
+              </includes>
+              <compilerArgs>
+                <arg>-Xlint:-options</arg>
+              </compilerArgs>
+              <implicit>none</implicit>
+              <proc>none</proc>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <executions>
@@ -122,6 +158,31 @@
               <!-- The SBOM lists dependencies only. -->
               <includeTools>false</includeTools>
               <mainClass>dev.latchkey.command.LatchkeyCommand</mainClass>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Puts the check before Spring Boot's launcher, which an older Java may not be able to load either. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/jar</executable>
+              <workingDirectory>${project.build.outputDirectory}</workingDirectory>
+              <arguments>
+                <argument>--update</argument>
+                <argument>--file=../${project.build.finalName}-exec.jar</argument>
+                <argument>--date=${project.build.outputTimestamp}</argument>
+                <argument>--main-class=dev.latchkey.command.internal.start.JavaCheck</argument>
+                <argument>${java-check}.class</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -31,8 +31,8 @@ repositories {
 }
 dependencies { implementation(platform("dev.latchkey:latchkey-bom:%s")) }
 """
-COMMAND = """package dev.latchkey.command;
-public class LatchkeyCommand { public static void main(String[] all) { System.out.println(all[0]); } }
+COMMAND = """package dev.latchkey.command.internal.start;
+public class JavaCheck { public static void main(String[] all) { System.out.println(all[0]); } }
 """
 COPY = 'tasks.register%s { from(configurations["runtimeClasspath"]); into("jars") }'
 requests: list[str] = []
@@ -68,10 +68,10 @@ def stand_ins(folder: Path, version: str) -> None:
     publish(folder, "dev.latchkey", "latchkey-bom", version, f"<packaging>pom</packaging><dependencyManagement>{managed}</dependencyManagement>")
     for each in modules:
         publish(folder, "dev.latchkey", each, version, dependencies(names("org.example", "library", "1")))
-    write(folder / "LatchkeyCommand.java", COMMAND)
-    subprocess.run(["javac", "LatchkeyCommand.java"], cwd=folder, check=True)
+    write(folder / "JavaCheck.java", COMMAND)
+    subprocess.run(["javac", "JavaCheck.java"], cwd=folder, check=True)
     with ZipFile(publish(folder, "dev.latchkey", "latchkey-maven-plugin", version), "w") as jar:
-        jar.write(folder / "LatchkeyCommand.class", "dev/latchkey/command/LatchkeyCommand.class")
+        jar.write(folder / "JavaCheck.class", "dev/latchkey/command/internal/start/JavaCheck.class")
 
 
 def main(folder: Path, directory: Path, options: list[str]) -> None:

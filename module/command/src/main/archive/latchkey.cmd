@@ -8,7 +8,7 @@ set "_JAVA=java.exe"
 if defined JAVA_HOME set "_JAVA=%JAVA_HOME:"=%\bin\java.exe"
 if defined JAVA_HOME if exist "%_JAVA%" goto run
 if not defined JAVA_HOME for %%J in (java.exe) do if not "%%~$PATH:J"=="" goto run
-echo Cannot find "%_JAVA%". Install Java 17 or later, and add it to the PATH or set JAVA_HOME. 1>&2
+echo Cannot find "%_JAVA%". Install Java 25 or later, and add it to the PATH or set JAVA_HOME. 1>&2
 exit /b 1
 
 :run

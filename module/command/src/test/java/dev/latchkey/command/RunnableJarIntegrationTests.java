@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.test.internal.machine.Machine;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +61,31 @@ class RunnableJarIntegrationTests {
     assertThat(run.out().lines().filter(it -> it.startsWith("commit ")).toList())
         .isEqualTo(commit.isEmpty() ? List.of() : List.of("commit " + commit));
     assertThat(bin.resolve("latchkey.cmd")).content().startsWith("@echo off\r\n");
+  }
+
+  @Test
+  void launcherOfTheArchiveTellsAnOlderJavaWhichOneItNeeds(@TempDir Path home) throws Exception {
+    ProcessBuilder shell = Machine.sh(Archive.unpack(home).resolve("latchkey").toString(), "-V");
+    shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    shell.environment().put("JAVA_OPTS", OlderJava.option(home));
+
+    Run run = Terminal.execute(shell.directory(project.toFile()), "");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.out())
+        .hasLineCount(1)
+        .startsWith(OlderJava.REFUSAL + System.getProperty("java.home"));
+  }
+
+  @Test
+  void startsWithAClassThatJava8CanLoad() throws IOException {
+    try (JarFile jar = new JarFile(System.getProperty("command.jar"))) {
+      String main = jar.getManifest().getMainAttributes().getValue("Main-Class");
+      byte[] bytes =
+          jar.getInputStream(jar.getEntry(main.replace('.', '/') + ".class")).readAllBytes();
+
+      assertThat(ClassFile.of().parse(bytes).majorVersion()).isEqualTo(ClassFile.JAVA_8_VERSION);
+    }
   }
 
   private Run run(String... arguments) throws IOException, InterruptedException {

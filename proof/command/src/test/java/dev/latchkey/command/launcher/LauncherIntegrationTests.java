@@ -4,6 +4,7 @@ import static dev.latchkey.command.launcher.Colleague.CHECKOUT;
 import static dev.latchkey.command.launcher.Colleague.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.command.OlderJava;
 import dev.latchkey.command.launcher.Colleague.Result;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
@@ -155,6 +156,27 @@ class LauncherIntegrationTests {
         .containsSubsequence("pom.xml", "Maven could not resolve");
     assertThat(colleague.run("rm -r .mvn; ./latchkeyw").withExitCode(1).errors())
         .contains("Commit that folder");
+  }
+
+  @Test
+  void tellsAnOlderJavaOrMavenWhichOneItNeeds() throws IOException {
+    Colleague colleague = withMaven();
+    String withOlderJava =
+        "JAVA_TOOL_OPTIONS='%s' ./latchkeyw -V".formatted(OlderJava.option(home));
+
+    assertThat(colleague.run(withOlderJava).withExitCode(1).errors())
+        .containsOnlyOnce(OlderJava.REFUSAL)
+        .doesNotContain(RESOLVING);
+
+    colleague.write("mvnw", "echo 'Apache Maven 3.9.9 (8e85)'; echo 'Java version: 25, vendor: A'");
+    assertThat(colleague.run("./latchkeyw -V").withExitCode(1).errors())
+        .hasLineCount(1)
+        .contains("needs Maven 3.10 or later", "found Maven 3.9.9 on Java 25");
+
+    colleague.run("rm mvnw; ./latchkeyw -V").ofSuccess();
+    assertThat(colleague.run(withOlderJava).withExitCode(1).errors())
+        .containsOnlyOnce("Picked up JAVA_TOOL_OPTIONS") // each JVM prints it
+        .contains(OlderJava.REFUSAL);
   }
 
   /** Scripts stand in for the programs that only Windows has. */
