@@ -25,6 +25,19 @@ clone_commit() {
   fi
 }
 
+# Refuses an older JDK or Maven, and sets $jdk. Only Maven knows its JDK, which its own scripts can choose.
+require_versions() {
+  local about java found
+  about=$(cd "$work" && "${maven[@]/#--quiet/--version}" 2>&1 </dev/null | tr -d '\r') || true
+  java=$(sed -n 's/^Java version: \([^,]*\).*/\1/p' <<<"$about")
+  jdk=$(sed -n 's/^Java version: .*, runtime: //p' <<<"$about")
+  found=$(sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p' <<<"$about")
+  [[ -z $java || ${java%%[!0-9]*} -ge 25 ]] ||
+    fail "Latchkey needs Java 25 or later, but Maven runs on Java $java${jdk:+ in $jdk}: point JAVA_HOME to a newer JDK."
+  [[ $found != 3.[0-9].* ]] ||
+    fail "Latchkey needs Maven 3.10 or later, but found Maven $found: put a newer mvn on the PATH."
+}
+
 # Usage: deploy CLONE SERVER_ID URL [MAVEN_OPTION...]. Uploads nothing unless every module builds.
 deploy() {
   "${maven[@]}" --file "$1/pom.xml" deploy -Prelease -Dquick -Dmaven.install.skip=true -DdeployAtEnd=true \

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class AddToScriptTests {
       #!/bin/sh
       for each; do
         case $each in
+          --version) cat "${0%/*}/versions"; exit ;;
           */pom.xml) version=$(sed 's/<[^>]*>//g' "$each") ;;
           -DaltDeploymentRepository=*) repository=${each#*file://} ;;
           --fail | --apply) exit 1 ;;
@@ -57,6 +59,7 @@ class AddToScriptTests {
   void createRepositories() throws IOException {
     Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("mvn"), MAVEN);
     Files.writeString(directory.resolve("bin/java"), JAVA);
+    install("3.10.0", "25", "/absent");
     assertThat(
             run(
                 """
@@ -250,12 +253,128 @@ class AddToScriptTests {
         .doesNotContain("Building");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3.10.3, 21.0.4, 'needs Java 25 or later, but Maven runs on Java 21.0.4 in /opt/my jdk'",
+    "3.10.3, 1.8.0_452, 'needs Java 25 or later, but Maven runs on Java 1.8.0_452'",
+    "3.9.11, 25.0.1, 'needs Maven 3.10 or later, but found Maven 3.9.11'"
+  })
+  void refusesAnOlderJdkOrMavenBeforeTheBuild(String maven, String java, String message)
+      throws IOException {
+    install(maven, java, "/opt/my jdk");
+
+    assertThat(run(ADD + "; echo exit $?; git -C 'my shop' status -s"))
+        .hasLineCount(2)
+        .contains(message)
+        .endsWith("exit 2\n");
+  }
+
+  @Test
+  void editsThePomsWithTheJdkOfANewerMaven() throws IOException {
+    install("4.0.0-rc-5", "26-ea", directory.toString());
+
+    assertThat(run("JAVA_HOME=/absent " + ADD + " --apply")).contains("Edited my shop");
+  }
+
+  @Test
+  void namesAnOlderJavaInEachPomAndTheMavenOfTheWrapper() throws IOException {
+    run(
+        """
+        mkdir -p company 'my shop/.mvn/wrapper' 'my shop/target'
+        echo '<maven.compiler.target>1.8</maven.compiler.target>' >company/pom.xml
+        cd 'my shop'
+        echo distributionUrl=https://example.org/apache-maven-3.9.11-bin.zip >.mvn/wrapper/maven-wrapper.properties
+        echo '<java.version>11</java.version>' >target/pom.xml
+        cat >pom.xml <<END
+        <parent><relativePath>../company</relativePath></parent>
+        <java.version>21</java.version><mysql-connector-java.version>8</mysql-connector-java.version>
+        <!-- <java.version>17</java.version>
+        <release>17</release> --><protobuf.java.version>3.21.1</protobuf.java.version>
+        <activation><jdk>17</jdk></activation><version>12</version>
+        END
+        cat >apps/web/pom.xml <<END
+        <maven.compiler.release>25</maven.compiler.release><release>24</release>
+        <jdkToolchain>
+          <version>[17,18)</version>
+        </jdkToolchain>
+        END
+        """);
+
+    String output = run(ADD + "; echo exit $?");
+
+    assertThat(warnings(output))
+        .containsExactly(
+            "company/pom.xml:1 sets maven.compiler.target to 8",
+            "my shop/apps/web/pom.xml:1 sets release to 24",
+            "my shop/apps/web/pom.xml:3 sets jdkToolchain to 17",
+            "my shop/pom.xml:2 sets java.version to 21",
+            "my shop/.mvn/wrapper/maven-wrapper.properties names Maven 3.9.11");
+    assertThat(output).contains("needs Java 25", "UnsupportedClassVersionError", "exit 0");
+  }
+
+  @Test
+  void namesAnOlderJavaInEachFileOfGradle() throws IOException {
+    run(
+        """
+        cd 'my shop'; rm pom.xml; mkdir gradle
+        echo javaVersion=17 >gradle.properties
+        printf 'java = "21"\\nrxjava = "12"\\n' >gradle/libs.versions.toml
+        cat >build.gradle <<END
+        java { toolchain { languageVersion = JavaLanguageVersion.of(21) } }
+        sourceCompatibility = '17' // targetCompatibility = 11
+        exclude '**/*.txt'
+        java.targetCompatibility = JavaVersion.VERSION_1_8
+        /* sourceCompatibility = 11 */ options.release = 25
+        END
+        cat >apps/web/build.gradle.kts <<END
+        kotlin { jvmToolchain(21) }
+        options.release.set(17)
+        END
+        """);
+
+    assertThat(warnings(run(ADD)))
+        .containsExactlyInAnyOrder(
+            "my shop/apps/web/build.gradle.kts:1 sets jvmToolchain to 21",
+            "my shop/apps/web/build.gradle.kts:2 sets options.release to 17",
+            "my shop/build.gradle:1 sets the toolchain to 21",
+            "my shop/build.gradle:2 sets sourceCompatibility to 17",
+            "my shop/build.gradle:4 sets java.targetCompatibility to 8",
+            "my shop/gradle.properties:1 sets javaVersion to 17",
+            "my shop/gradle/libs.versions.toml:1 sets java to 21");
+  }
+
+  @Test
+  void mentionsJavaUnlessTheBuildNamesOneThatIsNewEnough() throws IOException {
+    assertThat(run(ADD)).contains("found no version of Java", "Java 25");
+    assertThat(run("echo '<java.version>25</java.version>' >'my shop/pom.xml'; " + ADD))
+        .contains("<latchkey.version>")
+        .doesNotContain("Java");
+  }
+
   @Test
   void namesAMilestoneThatIsNotReleased() {
     assertThat(Page.of("CHANGELOG.md").text())
         .as("next_milestone in add-to follows the last milestone of the changelog")
         .containsIgnoringWhitespaces(
             "Milestones 1 to %s:".formatted(Long.parseLong(MILESTONE) - 1));
+  }
+
+  /** Lets the script in place of Maven report these versions. */
+  private void install(String maven, String java, String jdk) throws IOException {
+    Files.writeString(
+        directory.resolve("bin/versions"),
+        "Apache Maven %s (8e85)\r\nJava version: %s, vendor: Acme, Inc., runtime: %s\r\n"
+            .formatted(maven, java, jdk));
+  }
+
+  /** Returns the finding of each warning, with a path below the test's directory. */
+  private List<String> warnings(String output) throws IOException {
+    String start = "Warning: " + directory.toRealPath() + "/";
+    return output
+        .lines()
+        .filter(line -> line.startsWith("Warning"))
+        .map(line -> line.replace(start, "").replaceFirst(", but .*", ""))
+        .toList();
   }
 
   private String version() throws IOException {
