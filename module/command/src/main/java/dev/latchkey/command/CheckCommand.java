@@ -10,6 +10,7 @@ import dev.latchkey.command.NeededSecrets.Answer;
 import dev.latchkey.command.NeededSecrets.Found;
 import dev.latchkey.command.NeededSecrets.Missing;
 import dev.latchkey.command.NeededSecrets.Need;
+import dev.latchkey.command.NeededSecrets.NotRequired;
 import dev.latchkey.command.NeededSecrets.Skipped;
 import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.encryptcolumn.internal.SiblingColumns;
@@ -28,6 +29,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.LineBreaks;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;
@@ -380,24 +382,26 @@ final class CheckCommand implements Callable<Integer> {
 
   private String describe(Need need, Answer answer) {
     SecretReference reference = need.reference();
-    if (answer instanceof Skipped unknown) {
-      skip(reference.toString(), unknown.reason(), unknown.action());
-      return "";
-    }
-    if (answer instanceof Missing missing) {
-      if (missing.field() != null) {
-        toType.add(reference.withoutOptions());
+    return switch (answer) {
+      case Skipped unknown -> {
+        skip(reference.toString(), unknown.reason(), unknown.action());
+        yield "";
       }
-      throw new LatchkeyException(missing.problem(), missing.action());
-    }
-    if (answer instanceof Found found) {
-      lineBreaks.examine(reference, found.value());
-      if (reference.field() == null) {
-        fieldsOfPaths.put(reference, found.value().texts().keySet());
+      case Missing missing -> {
+        if (missing.field() != null) {
+          toType.add(reference.withoutOptions());
+        }
+        throw new LatchkeyException(missing.problem(), missing.action());
       }
-      return found.value().lease().isPresent() ? "grants credentials" : "exists";
-    }
-    return need.isOptional() ? "absent, and has a fallback" : generated(reference);
+      case Found(SecretValue value) -> {
+        lineBreaks.examine(reference, value);
+        if (reference.field() == null) {
+          fieldsOfPaths.put(reference, value.texts().keySet());
+        }
+        yield value.lease().isPresent() ? "grants credentials" : "exists";
+      }
+      case NotRequired _ -> need.isOptional() ? "absent, and has a fallback" : generated(reference);
+    };
   }
 
   private void adviseOneCommand() {

@@ -77,7 +77,7 @@ record Row(List<Finding> findings) {
     List<String> lines =
         findings.stream().map(each -> String.valueOf(each.line())).distinct().toList();
     return lines.size() > MAX_LINES
-        ? "; lines %s to %s".formatted(lines.get(0), lines.get(lines.size() - 1))
+        ? "; lines %s to %s".formatted(lines.get(0), lines.getLast())
         : (lines.size() == 1 ? "; line " : "; lines ") + String.join(", ", lines);
   }
 

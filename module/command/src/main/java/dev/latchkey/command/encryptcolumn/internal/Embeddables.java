@@ -48,7 +48,7 @@ record Embeddables(Map<String, CompiledClass> classes) {
 
   /** The fields below the last one of a path; none unless that field is embedded. */
   private Stream<Field> below(List<Field> path) {
-    Field last = path.get(path.size() - 1);
+    Field last = path.getLast();
     CompiledClass type = classOf(last);
     if (type == null
         || !isMapped(last)
@@ -70,7 +70,7 @@ record Embeddables(Map<String, CompiledClass> classes) {
   }
 
   private Field inlined(List<Field> path, CompiledClass embeddable) {
-    Field field = path.get(path.size() - 1);
+    Field field = path.getLast();
     Map<String, Map<String, Object>> values = new HashMap<>(field.annotations().values());
     Map<String, Object> column = new HashMap<>(values.getOrDefault("Column", Map.of()));
     boolean isUnknown = field.annotations().text("Encrypted", "index.attribute") != null;

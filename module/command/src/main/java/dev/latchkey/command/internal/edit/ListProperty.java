@@ -41,7 +41,7 @@ public record ListProperty(TextFile file, String name, List<Setting> elements) {
   }
 
   private Stream<String> candidates(String text, String element) {
-    Setting last = elements.get(elements.size() - 1);
+    Setting last = elements.getLast();
     String lineBreak = text.contains("\r\n") ? "\r\n" : "\n";
     String indent = text.substring(text.lastIndexOf('\n', last.start()) + 1, last.start());
     int endOfLine = (text + lineBreak).indexOf(lineBreak, last.end());

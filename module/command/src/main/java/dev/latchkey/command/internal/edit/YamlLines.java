@@ -48,7 +48,7 @@ final class YamlLines {
     if (next > 0 && !lines.get(next - 1).endsWith("\n")) {
       // the last line of the file has no end, and keeps none
       lines.set(next - 1, lines.get(next - 1) + (line.endsWith("\r\n") ? "\r\n" : "\n"));
-      moved.set(moved.size() - 1, moved.get(moved.size() - 1).stripTrailing());
+      moved.set(moved.size() - 1, moved.getLast().stripTrailing());
     }
     lines.addAll(next, moved);
   }

@@ -78,7 +78,7 @@ final class JsonSettings {
       if (VALUES.contains(member)) {
         value = settings.size() - 1;
       } else if (NAMES.contains(member)) {
-        name = settings.get(settings.size() - 1).value();
+        name = settings.getLast().value();
       }
     }
     if (value >= 0 && !name.isEmpty()) {

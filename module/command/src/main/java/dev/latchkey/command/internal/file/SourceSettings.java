@@ -146,7 +146,7 @@ final class SourceSettings {
         && before[1].isLiteral()
         && !before[1].text().isBlank()) {
       // only the beginning of a value
-      renameLast(Form.TEXT, settings.get(settings.size() - 1).name());
+      renameLast(Form.TEXT, settings.getLast().name());
     } else if (token.is("(")) {
       Token receiver = before[2].is(")") ? before[4] : before[2];
       boolean describes =
@@ -158,7 +158,7 @@ final class SourceSettings {
     } else if (token.is(",") && !calls.isEmpty()) {
       Call call = calls.pop();
       if (call.argument() == 0 && before[1].is("(") && call.isEnumConstant(before[0], before[3])) {
-        settings.set(settings.size() - 1, settings.get(settings.size() - 1).withForm(Form.TEXT));
+        settings.set(settings.size() - 1, settings.getLast().withForm(Form.TEXT));
       }
       calls.push(new Call(call.receiver(), call.name(), call.argument() + 1, call.describes()));
     }
@@ -184,7 +184,7 @@ final class SourceSettings {
   }
 
   private void renameLast(Form form, String name) {
-    Setting last = settings.get(settings.size() - 1);
+    Setting last = settings.getLast();
     if (last.form() != Form.CREDENTIAL) {
       settings.set(settings.size() - 1, last.withForm(form).withName(name));
     }

@@ -95,25 +95,27 @@ final class YamlSettings {
       return;
     }
     int start = node.getStartMark().getIndex();
-    if (node instanceof MappingNode template
-        && isFlow(template.getFlowStyle())
-        && text.startsWith("{{", start)) {
-      // an expression of a template, which happens to be valid YAML
-      int end = node.getEndMark().getIndex();
-      add(Form.VARIABLE, name, text.substring(start, end), lines.at(start), start, end);
-    } else if (node instanceof MappingNode mapping) {
-      visit(
-          name,
-          mapping,
-          form == Form.YAML && isFlow(mapping.getFlowStyle()) ? Form.YAML_FLOW : form);
-    } else if (node instanceof SequenceNode sequence) {
-      Form inner = form == Form.YAML && isFlow(sequence.getFlowStyle()) ? Form.YAML_FLOW : form;
-      int index = 0;
-      for (Node each : sequence.getValue()) {
-        visit(Setting.nested(name, "[" + index++ + "]"), each, inner);
+    switch (node) {
+      case MappingNode template
+          when isFlow(template.getFlowStyle()) && text.startsWith("{{", start) -> {
+        // an expression of a template, which happens to be valid YAML
+        int end = node.getEndMark().getIndex();
+        add(Form.VARIABLE, name, text.substring(start, end), lines.at(start), start, end);
       }
-    } else if (node instanceof ScalarNode scalar) {
-      visit(name, scalar, form);
+      case MappingNode mapping ->
+          visit(
+              name,
+              mapping,
+              form == Form.YAML && isFlow(mapping.getFlowStyle()) ? Form.YAML_FLOW : form);
+      case SequenceNode sequence -> {
+        Form inner = form == Form.YAML && isFlow(sequence.getFlowStyle()) ? Form.YAML_FLOW : form;
+        int index = 0;
+        for (Node each : sequence.getValue()) {
+          visit(Setting.nested(name, "[" + index++ + "]"), each, inner);
+        }
+      }
+      case ScalarNode scalar -> visit(name, scalar, form);
+      default -> {}
     }
   }
 

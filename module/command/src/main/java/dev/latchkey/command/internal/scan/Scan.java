@@ -144,12 +144,13 @@ public record Scan(
   }
 
   private static String position(RuntimeException ex) {
-    if (ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
-      return " at line " + (marked.getProblemMark().getLine() + 1);
-    }
-    return ex instanceof JacksonException json && json.getLocation() != null
-        ? " at line " + json.getLocation().getLineNr()
-        : "";
+    return switch (ex) {
+      case MarkedYAMLException marked when marked.getProblemMark() != null ->
+          " at line " + (marked.getProblemMark().getLine() + 1);
+      case JacksonException json when json.getLocation() != null ->
+          " at line " + json.getLocation().getLineNr();
+      default -> "";
+    };
   }
 
   /** A trust store usually holds only certificates. */
