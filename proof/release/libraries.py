@@ -56,7 +56,7 @@ def maven(root: Path, boot: str) -> None:
         write(root / module / "pom.xml", f"<project><modelVersion>4.0.0</modelVersion><parent>{parent}</parent>{own}<description>&copy;</description>{content}</project>")
 
     modules = "".join(f"<module>{each}</module>" for each in MODULES)
-    pom("", names("org.springframework.boot", "spring-boot-starter-parent", boot), f"<packaging>pom</packaging><modules>{modules}</modules>")
+    pom("", names("org.springframework.boot", "spring-boot-starter-parent", boot), f"<packaging>pom</packaging><properties><java.version>25</java.version></properties><modules>{modules}</modules>")
     plugins = {
         "web": names("org.springframework.boot", "spring-boot-maven-plugin", boot),
         "mail": "<artifactId>maven-jar-plugin</artifactId><configuration><excludes><exclude>*.yaml</exclude></excludes></configuration>",

@@ -15,6 +15,10 @@
   <artifactId>shop-maven</artifactId>
   <version>1</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <repositories>
     <repository>
       <id>latchkey</id>

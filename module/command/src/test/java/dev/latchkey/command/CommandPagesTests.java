@@ -104,7 +104,7 @@ class CommandPagesTests {
   private static String dependency(String group, String artifact, String rest) {
     return """
     <project>
-      <parent><groupId>org.springframework.boot</groupId><version>4.1.2</version></parent>
+      <parent><groupId>org.springframework.boot</groupId><version>4.2.1</version></parent>
       <dependencies>
         <dependency>
           <groupId>%s</groupId>

@@ -60,7 +60,7 @@ final class Shop implements AutoCloseable {
       <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.1.0</version>
+        <version>4.2.1</version>
       </parent>
       <artifactId>shop</artifactId>
       <dependencies>%s</dependencies>
