@@ -29,7 +29,7 @@ class WakingTimerTests {
 
   @Test
   void runsATaskOnceWhenTheMachineHasSleptPastItsTime() {
-    var unused = timer.schedule(runs::incrementAndGet, Duration.ofHours(6));
+    var _ = timer.schedule(runs::incrementAndGet, Duration.ofHours(6));
     clock.advance(Duration.ofHours(5));
     long looks = executor.getCompletedTaskCount();
     await().until(() -> executor.getCompletedTaskCount() > looks + 3);
@@ -43,7 +43,7 @@ class WakingTimerTests {
 
   @Test
   void runsATaskAfterItsDelayWhenTheClockWasSetBack() {
-    var unused = timer.schedule(runs::incrementAndGet, Duration.ofMillis(20));
+    var _ = timer.schedule(runs::incrementAndGet, Duration.ofMillis(20));
 
     clock.advance(Duration.ofHours(-1));
 

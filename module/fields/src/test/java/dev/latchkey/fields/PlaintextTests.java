@@ -226,7 +226,7 @@ class PlaintextTests {
   void warnsOfAColumnInModeWriteThatNoProblemNames(CapturedOutput output) {
     application.run(
         context -> {
-          var unused =
+          var _ =
               context
                   .getBean(FieldCiphers.class)
                   .of("customers")

@@ -29,7 +29,7 @@ final class RunGates {
 
   /** Passes the gate of one column, if it has a gate. */
   void require(Rows<?> rows, boolean decrypts) {
-    Rows<?> unused = reviewed(rows, decrypts);
+    var _ = reviewed(rows, decrypts);
   }
 
   /** Passes the gate, and returns the rows as a pass has to read them. */

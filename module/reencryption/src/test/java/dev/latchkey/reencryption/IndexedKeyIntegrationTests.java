@@ -315,7 +315,7 @@ class IndexedKeyIntegrationTests {
     ReencryptionWork work = new ReencryptionWork(List.of(job), earlier);
     work.stop();
     work.run();
-    boolean unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     return JobState.read(JobState.requested("alice", Instant.EPOCH).with(work.progress()).write())
         .progress();
   }

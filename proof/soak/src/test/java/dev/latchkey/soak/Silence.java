@@ -31,7 +31,7 @@ final class Silence {
       failingSince.remove(operation);
       return;
     }
-    Instant since = failingSince.computeIfAbsent(operation, unused -> Instant.now());
+    Instant since = failingSince.computeIfAbsent(operation, _ -> Instant.now());
     if (outcome.sentAt().isAfter(since.plus(LIMIT))) {
       report.violation(
           "%s keeps failing while the status is ok".formatted(outcome.command()),

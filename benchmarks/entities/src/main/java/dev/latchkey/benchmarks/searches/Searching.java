@@ -161,7 +161,7 @@ public final class Searching {
       for (int search : orders[round % orders.length]) {
         String email = email((round + 151 * search) % SEARCHED);
         long start = System.nanoTime();
-        Object unused = searches.get(search).apply(email).orElseThrow();
+        var _ = searches.get(search).apply(email).orElseThrow();
         times[search][round % rounds] = System.nanoTime() - start;
       }
     }

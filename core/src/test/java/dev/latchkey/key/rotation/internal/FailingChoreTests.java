@@ -194,7 +194,7 @@ class FailingChoreTests {
           });
       assertThat(chores.run(() -> {})).isFalse();
     } finally {
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

@@ -61,7 +61,7 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
         column.table());
     AttributeColumn.Index index = column.index();
     if (index != null) { // the erased value must not find the row
-      boolean unused = updateUnlessRejected(new LinkedHashMap<>(index.toStore(null)), key, session);
+      var _ = updateUnlessRejected(new LinkedHashMap<>(index.toStore(null)), key, session);
     }
   }
 

@@ -120,7 +120,7 @@ class MissedRowsIntegrationTests {
   private @Nullable Reencryption after(String statement, Application application) {
     schema.execute(statement);
     application.keyset("index").perform(KeyAction.COUNT, null, false, "alice");
-    var unused = ((Followed) runs(application)).step();
+    var _ = ((Followed) runs(application)).step();
     await().until(() -> !runs(application).state().isUnderWay());
     return last(application);
   }

@@ -105,7 +105,7 @@ class BulkStatementTests {
           if (statement.contains("?1")) {
             query.setParameter(1, parameter);
           }
-          Object unused = statement.startsWith("select") ? query.list() : query.executeUpdate();
+          var _ = statement.startsWith("select") ? query.list() : query.executeUpdate();
         });
   }
 

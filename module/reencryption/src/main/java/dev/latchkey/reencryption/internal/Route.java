@@ -93,7 +93,7 @@ public record Route(
 
   /** Runs the application's code as the tenant. The task must not use this route again. */
   public void run(Runnable task) {
-    boolean unused =
+    var _ =
         call(
             () -> {
               task.run();

@@ -24,7 +24,7 @@ final class Ledger {
 
   /** The acknowledged values of a table, by ID. No two tables have the same ID. */
   Map<Long, @Nullable String> of(Table table) {
-    return values.computeIfAbsent(table, unused -> new TreeMap<>());
+    return values.computeIfAbsent(table, _ -> new TreeMap<>());
   }
 
   /** The IDs of the rows that were saved or updated since the last call. */

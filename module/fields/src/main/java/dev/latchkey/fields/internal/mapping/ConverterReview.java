@@ -82,7 +82,7 @@ final class ConverterReview implements RowReview {
 
   private String reason(String stored) {
     try {
-      Object unused = cipher.fromText(stored);
+      var _ = cipher.fromText(stored);
       return "%s returned a value, but has failed on this row or on rows around it, so the value may be garbage from another key. %s"
           .formatted(cipher.former(), FormerCipher.BY_HAND);
     } catch (IllegalStateException | IllegalArgumentException ex) {

@@ -159,7 +159,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds)
   }
 
   private static <I> long keyOfValue(RowGroups<I> groups, I id) {
-    Pages<I> row = Pages.withId(groups.column(), id, unused -> new byte[0]);
+    Pages<I> row = Pages.withId(groups.column(), id, _ -> new byte[0]);
     Object value = row.hasNext() ? row.next().source() : null;
     if (value instanceof String text) {
       return StoredForm.TEXT.keyId(text.getBytes(StandardCharsets.UTF_8));

@@ -211,7 +211,7 @@ public final class RowSample {
       return;
     }
     try {
-      Object unused = cipher.read(stored, column.form());
+      var _ = cipher.read(stored, column.form());
     } catch (IllegalStateException | IllegalArgumentException ex) {
       // the count lists refused plaintext and unusable keys as problems
       if (cipher.isPlaintext(stored, column.form())

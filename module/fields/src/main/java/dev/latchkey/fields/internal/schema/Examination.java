@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -144,7 +143,7 @@ final class Examination {
 
   /** Applies a rule to one column. If it fails, its subject is reported as unknown. */
   void ask(Column column, String subject, Rule rule) throws SQLException {
-    Optional<Boolean> unused =
+    var _ =
         requireNonNull(questions.get(column.needs))
             .ask(
                 subject,

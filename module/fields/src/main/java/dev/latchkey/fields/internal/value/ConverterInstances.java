@@ -35,7 +35,7 @@ public final class ConverterInstances {
 
   /** Creates the first instances, and passes on the failure of their constructor. */
   void create() {
-    Instance unused = shared.get();
+    var _ = shared.get();
     idle.add(borrow());
   }
 

@@ -83,7 +83,7 @@ final class ConverterProbes {
    */
   private <T> void recover(String stored, T value, FieldCodec<T> codec) {
     if (attempt(stored, codec).filter(it -> FormerCipher.isSame(it, value, codec)).isEmpty()) {
-      Optional<String> unused = output(OutputShape.testValues().get(0), codec);
+      var _ = output(OutputShape.testValues().get(0), codec);
       instances.discardIdle();
     }
   }

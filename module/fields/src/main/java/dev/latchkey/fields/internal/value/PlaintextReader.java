@@ -60,7 +60,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
     if (value != null) {
       return codec.writeFaithfully((T) value);
     }
-    T unused = codec.read(stored); // fails if it is not of this type
+    var _ = codec.read(stored); // fails if it is not of this type
     return stored;
   }
 

@@ -49,7 +49,7 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
     String text = scalar(type, value);
     if (text != null) {
       byte[] stored = text.getBytes(UTF_8);
-      byte[] unused = reader.convert(stored); // fails if it could not be read again
+      var _ = reader.convert(stored); // fails if it could not be read again
       return stored;
     }
     // Hibernate writes a locale as de_DE, and Jackson as de-DE

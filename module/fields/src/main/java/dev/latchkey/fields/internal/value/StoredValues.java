@@ -74,7 +74,7 @@ public record StoredValues(
 
   /** All contexts of a row as one array, which is what a job passes from a row to its value. */
   public static byte[] contextsOf(ValueCipher<?> row) {
-    byte[] unused = row.associatedData(); // fails if the row cannot be written
+    var _ = row.associatedData(); // fails if the row cannot be written
     int size = 0;
     for (Context each : row.contexts()) {
       size += Integer.BYTES + each.associatedData().length;

@@ -133,7 +133,7 @@ public record ValueCipher<T>(
               ? parse(() -> new PlaintextWriter<>(plaintext).convert(bytes, form))
               : former.write(parse(() -> codec.read(bytes)), codec).getBytes(UTF_8);
       if (form == StoredForm.TEXT) {
-        String unused = PlaintextReader.text(stored); // fails for bytes that are not text
+        var _ = PlaintextReader.text(stored); // fails for bytes that are not text
       }
     } catch (FormerCipher.Failure ex) {
       throw new IllegalStateException("Cannot write %s: %s".formatted(name, ex.getMessage()));
@@ -302,7 +302,7 @@ public record ValueCipher<T>(
   /** Whether a ciphertext decrypts, whatever its plaintext is. */
   public boolean opens(byte[] stored, StoredForm form) {
     try {
-      Opened unused = open(ciphertext(stored, form));
+      var _ = open(ciphertext(stored, form));
       return true;
     } catch (IllegalStateException | IllegalArgumentException ex) {
       return false;

@@ -140,7 +140,7 @@ public final class EncryptedColumns {
 
     /** Judges the tables, and fails once with the statements for all unwritable tables. */
     public void checkDefinitions() {
-      var unused = judge();
+      var _ = judge();
     }
 
     private Map<GuardedTable, Verdict> judge() {
@@ -151,7 +151,7 @@ public final class EncryptedColumns {
 
     /** Also fails for a unique key that compares ciphertexts, unless its column is deployed. */
     private void checkDeployment() {
-      KnownRows unused = rows.get(); // the first write may come when no bean can be looked up
+      var _ = rows.get(); // the first write may come when no bean can be looked up
       Map<GuardedTable, Verdict> unguarded = judge();
       if (!unguarded.isEmpty()
           && ProcessPurpose.in(beans.getBean(ConfigurableEnvironment.class)) == Purpose.SERVICE) {

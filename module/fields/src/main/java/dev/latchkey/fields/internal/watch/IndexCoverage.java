@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -146,7 +145,7 @@ final class IndexCoverage {
         !answered.contains(tenant)
             || (known.isEmpty() ? index.failedRows.getAsLong() > 0 : known.contains(true));
     if (mayLack) { // another process may have filled the indexes
-      CompletableFuture<?> unused = probeOf(tenant).start(false);
+      var _ = probeOf(tenant).start(false);
     }
     return mayLack;
   }
@@ -188,7 +187,7 @@ final class IndexCoverage {
     if (wasRefused || !answered.contains(tenant)) {
       probeOf(tenant).await(wasRefused);
     } else if (!gapsOf(tenant).isEmpty()) {
-      CompletableFuture<?> unused = probeOf(tenant).start(false);
+      var _ = probeOf(tenant).start(false);
     }
     return knownRefusal(tenant);
   }

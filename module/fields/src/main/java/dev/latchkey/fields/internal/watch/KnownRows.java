@@ -107,24 +107,25 @@ public final class KnownRows
   @Override
   public Optional<OnePassCount> add(RegisteredColumn column) {
     WatchedColumn count;
-    if (column.reencryptor() instanceof StoredValues values && values.isOfWrittenKeyset()) {
-      count = WatchedColumn.ofValues(column, values.cipher(), registry, clock);
-    } else if (column.reencryptor() instanceof IndexReencryptor
-        && column.direct().sql().isComputed()) {
-      IndexCoverage coverage =
-          new IndexCoverage(
-              IndexCoverage.Index.of(column, () -> refusesPlaintext(column)),
-              registry,
-              probes,
-              clock);
-      indexes.add(coverage);
-      count = WatchedColumn.ofIndexes(column, coverage, clock);
-      count.beforeReporting(key -> refreshIfBehind(column, key));
-    } else if (column.reencryptor() instanceof NextIndexReencryptor
-        && column.direct().sql().isComputed()) {
-      count = WatchedColumn.ofNextIndexes(column, registry, clock);
-    } else {
-      return Optional.empty();
+    switch (column.reencryptor()) {
+      case StoredValues values when values.isOfWrittenKeyset() ->
+          count = WatchedColumn.ofValues(column, values.cipher(), registry, clock);
+      case IndexReencryptor _ when column.direct().sql().isComputed() -> {
+        IndexCoverage coverage =
+            new IndexCoverage(
+                IndexCoverage.Index.of(column, () -> refusesPlaintext(column)),
+                registry,
+                probes,
+                clock);
+        indexes.add(coverage);
+        count = WatchedColumn.ofIndexes(column, coverage, clock);
+        count.beforeReporting(key -> refreshIfBehind(column, key));
+      }
+      case NextIndexReencryptor _ when column.direct().sql().isComputed() ->
+          count = WatchedColumn.ofNextIndexes(column, registry, clock);
+      case null, default -> {
+        return Optional.empty();
+      }
     }
     columns.add(count);
     for (WatchedColumn other : columns) {
@@ -143,7 +144,7 @@ public final class KnownRows
     if (registry.snapshot(index.keyset()).metadata().state(key).orElse(null) == KeyState.PENDING
         && pairOf(index).isEmpty()
         && mayBeUnique(index)) {
-      boolean unused = pairing.refresh().test(index.keyset());
+      var _ = pairing.refresh().test(index.keyset());
     }
   }
 

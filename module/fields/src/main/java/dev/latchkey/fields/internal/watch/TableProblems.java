@@ -280,7 +280,7 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
     watched.add(next);
     startTimer();
     if (timer != null && !isClosed) {
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> obstacles(next), 0, ROUTINE_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
@@ -291,7 +291,7 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
       CustomizableThreadFactory threads = new CustomizableThreadFactory("latchkey-tables-");
       threads.setDaemon(true);
       timer = new ScheduledThreadPoolExecutor(1, threads);
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               this::judgeAgain, INTERVAL.toSeconds(), INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }

@@ -104,7 +104,7 @@ final class BulkValues {
   /** Fails before the first of several tables is updated if a column cannot store its value. */
   void check(JdbcParameterBindings jdbc, DomainQueryExecutionContext context) {
     for (Placeholders each : ciphertexts) {
-      var unused = each.compute(jdbc, context.getQueryParameterBindings(), context.getSession());
+      var _ = each.compute(jdbc, context.getQueryParameterBindings(), context.getSession());
     }
   }
 

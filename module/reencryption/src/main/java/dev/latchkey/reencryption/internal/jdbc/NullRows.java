@@ -42,7 +42,7 @@ public final class NullRows {
       while (changes.size() < BATCH && rows.hasNext()) {
         changes.add(new StoredRow.Change<>(rows.next(), value));
       }
-      int unused = writer.replace(changes, (id, reason) -> refused.merge(reason, 1L, Long::sum));
+      var _ = writer.replace(changes, (id, reason) -> refused.merge(reason, 1L, Long::sum));
     }
     refused.forEach(
         (reason, count) -> logger.warn("{} of the {} stay NULL: {}", count, column.what(), reason));

@@ -24,7 +24,7 @@ public final class Visibility {
 
   private static Optional<BlindSpot> inDatabase(Column<?> column, Connection connection)
       throws SQLException {
-    int unused = column.jdbcType(connection); // if it cannot be read at all, the database says why
+    var _ = column.jdbcType(connection); // if it cannot be read at all, the database says why
     return Optional.ofNullable(column.entry(connection).blindSpot(column.route().tenant() != null));
   }
 
