@@ -1,10 +1,8 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
 import dev.latchkey.internal.Purpose;
-import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
@@ -75,21 +73,15 @@ final class TrainingLaunch implements BeanPostProcessor {
     return bean instanceof Backend ? memory : bean;
   }
 
-  /** H2 would create its file with the invented password, and then reject the deployment. */
+  /** H2 would create its file with the login of this run, and then reject the deployment's. */
   private static void replaceH2File(ConfigurableEnvironment environment) {
     String url = environment.resolvePlaceholders("${" + URL + ":}");
     String inMemory = url.replaceFirst("^jdbc:h2:(?!mem:|tcp:|ssl:)[^;]*", "jdbc:h2:mem:training");
-    if (!inMemory.equals(url) && inventsPassword(environment)) {
+    if (!inMemory.equals(url)) {
       Map<String, Object> database =
           Map.of(URL, inMemory.replaceAll("(?i);(AUTO_SERVER|IFEXISTS)=[^;]*", ""));
       environment.getPropertySources().addFirst(new MapPropertySource("latchkeyH2", database));
     }
-  }
-
-  private static boolean inventsPassword(ConfigurableEnvironment environment) {
-    String password = environment.resolvePlaceholders("${spring.datasource.password:}");
-    return !EffectiveProperty.text("latchkey.datasource.secret", environment).isEmpty()
-        || PropertyLookups.in(environment).filter(it -> it.gaveOut(password)).isPresent();
   }
 
   /** Adds the likely cause of a failure, which the failure itself does not show. */

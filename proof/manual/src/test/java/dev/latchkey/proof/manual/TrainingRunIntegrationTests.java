@@ -217,16 +217,22 @@ class TrainingRunIntegrationTests {
     assertThat(files()).isEqualTo(files);
   }
 
-  @Test
-  void keepsTheH2FileIfItsPasswordIsSupplied() {
-    String url = "jdbc:h2:file:" + shop.home.resolve("club");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        LOGIN,
+        "--spring.datasource.password=",
+        "--spring.datasource.password=${vault@secret/shop#password:sa}"
+      })
+  void createsNoH2FileWithAnyOtherLogin(String login) throws IOException {
+    List<Path> files = files();
 
     train(
-        context ->
-            assertThat(context.getEnvironment().getProperty("spring.datasource.url"))
-                .isEqualTo(url),
-        "--spring.datasource.url=" + url,
-        LOGIN);
+        context -> assertThat(context.getBean(Members.class).count()).isZero(),
+        "--spring.datasource.url=jdbc:h2:file:" + shop.home.resolve("club"),
+        login);
+
+    assertThat(files()).isEqualTo(files);
   }
 
   private void train(Consumer<ConfigurableApplicationContext> inspection, String... arguments) {
