@@ -200,7 +200,15 @@ final class UntouchedSchema implements BeanPostProcessor {
     }
   }
 
+  /** Connects only if the data source does not tell its URL, since the login may be invented. */
   private static boolean isInMemory(DataSource database) {
+    BeanWrapperImpl settings = new BeanWrapperImpl(database);
+    for (String name : List.of("jdbcUrl", "url")) {
+      if (settings.isReadableProperty(name)
+          && settings.getPropertyValue(name) instanceof String url) {
+        return DatabaseAddress.isInMemory(url);
+      }
+    }
     try (Connection connection = database.getConnection()) {
       return DatabaseAddress.isInMemory(String.valueOf(connection.getMetaData().getURL()));
     } catch (SQLException | RuntimeException ex) {

@@ -12,6 +12,8 @@ import dev.latchkey.test.internal.ActionJvm;
 import dev.latchkey.test.internal.RecordingProxy;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -196,13 +198,35 @@ class TrainingRunIntegrationTests {
         .contains("This is a training run", "Change nothing in the database")
         .doesNotContain("Change the password");
 
+    nameTheKindOfDatabase();
+    train(context -> assertThat(context.getBean(Members.class)).isNotNull());
+  }
+
+  /** A database can lock the real user after a few logins with the invented password. */
+  @Test
+  void doesNotLogInToSkipMigrations() throws IOException {
+    nameTheKindOfDatabase();
+    try (ServerSocketChannel database = ServerSocketChannel.open()) {
+      database.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+
+      train(
+          context -> assertThat(context.containsBean("flyway")).isTrue(),
+          "--spring.datasource.url=jdbc:postgresql://127.0.0.1:%s/shop?socketTimeout=1"
+              .formatted(database.socket().getLocalPort()),
+          "--spring.sql.init.mode=never",
+          "--spring.jpa.hibernate.ddl-auto=validate");
+
+      assertThat(database.accept()).isNull();
+    }
+  }
+
+  private void nameTheKindOfDatabase() throws IOException {
     shop.configure(
         Page.of("reference/performance.md")
             .section("Start faster with an AOT cache")
             .first("text")
             .lines()
             .toArray(String[]::new));
-    train(context -> assertThat(context.getBean(Members.class)).isNotNull());
   }
 
   @ParameterizedTest
