@@ -31,7 +31,7 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: Latchkey 0.1.0, Spring Boot 4.1.2, Java 21, OpenBao 2.7.2
+      placeholder: Latchkey 0.1.0, Spring Boot 4.2.1, Java 25, OpenBao 2.7.2
     validations:
       required: true
   - type: dropdown

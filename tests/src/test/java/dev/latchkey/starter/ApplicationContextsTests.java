@@ -36,8 +36,6 @@ import org.springframework.core.task.AsyncTaskExecutor;
 @Tag("slow")
 class ApplicationContextsTests {
 
-  private static final int JAVA_WITH_VIRTUAL_THREADS = 21;
-
   @TempDir private Path directory;
 
   @Test
@@ -104,7 +102,6 @@ class ApplicationContextsTests {
     }
   }
 
-  /** Before Java 21, the property has no effect. */
   @Test
   void rotatesWhileVirtualThreadsEncrypt() throws Exception {
     try (ConfigurableApplicationContext context =
@@ -127,7 +124,7 @@ class ApplicationContextsTests {
         }
       }
       for (Future<Boolean> each : virtual) {
-        assertThat(each.get()).isEqualTo(Runtime.version().feature() >= JAVA_WITH_VIRTUAL_THREADS);
+        assertThat(each.get()).isTrue();
       }
     }
   }

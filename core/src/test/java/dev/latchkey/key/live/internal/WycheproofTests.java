@@ -43,17 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class WycheproofTests {
 
-  /**
-   * Java 17 forgets to reduce a coordinate when it verifies an ECDSA signature, and so refuses a
-   * valid one if that is greater than the order of the curve: it is for one in 2^128 on P-256, and
-   * for fewer on the others. Java 25 does not.
-   */
-  private static final Predicate<WycheproofVector> JAVA_MAY_REFUSE =
-      vector ->
-          Runtime.version().feature() < 25
-              && (vector.comment().equals("k*G has a large x-coordinate")
-                  || vector.comment().endsWith("is the smallest possible x with a reduction"));
-
   /** The numbers are of the vectors whose keys, IVs and tags are of a size that Tink has. */
   static Stream<Suite<?>> suites() {
     return Stream.of(
@@ -316,10 +305,7 @@ class WycheproofTests {
       Use<P> use) {
 
     List<WycheproofVector> vectors() {
-      return WycheproofVector.in(file).stream()
-          .filter(fits)
-          .map(vector -> JAVA_MAY_REFUSE.test(vector) ? vector.withResult("acceptable") : vector)
-          .toList();
+      return WycheproofVector.in(file).stream().filter(fits).toList();
     }
 
     List<String> problems(List<WycheproofVector> vectors) {
