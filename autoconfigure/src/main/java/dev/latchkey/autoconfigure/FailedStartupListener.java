@@ -3,6 +3,7 @@ package dev.latchkey.autoconfigure;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -14,6 +15,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class FailedStartupListener implements SpringApplicationRunListener {
 
   private @Nullable ConfigurableBootstrapContext bootstrapContext;
+
+  /** Spring Boot 2 requires these parameters, before Latchkey can refuse that version. */
+  FailedStartupListener(SpringApplication application, String[] args) {}
 
   @Override
   public void starting(ConfigurableBootstrapContext bootstrapContext) {

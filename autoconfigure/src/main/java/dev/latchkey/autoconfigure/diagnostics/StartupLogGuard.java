@@ -5,6 +5,7 @@ import dev.latchkey.env.internal.text.SecretTexts;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,6 +21,9 @@ final class StartupLogGuard implements SpringApplicationRunListener {
 
   private Runnable restore = () -> {};
   private boolean hasEnded;
+
+  /** Spring Boot 2 requires these parameters, before Latchkey can refuse that version. */
+  StartupLogGuard(SpringApplication application, String[] args) {}
 
   @Override
   public void contextLoaded(ConfigurableApplicationContext context) {
