@@ -200,7 +200,7 @@ final class UntouchedSchema implements BeanPostProcessor {
     }
   }
 
-  /** Connects only if the data source does not tell its URL, since the login may be invented. */
+  /** Connects only if the data source does not expose its URL. The login may be invented. */
   private static boolean isInMemory(DataSource database) {
     BeanWrapperImpl settings = new BeanWrapperImpl(database);
     for (String name : List.of("jdbcUrl", "url")) {

@@ -1,8 +1,8 @@
 package dev.latchkey.command.internal.start;
 
 /**
- * Tells an older Java which version the command needs, and otherwise starts the command in the same
- * process. This class is compiled for Java 8, so it must name no other class of Latchkey.
+ * Starts the command in the same process, or refuses an older Java and names the required version.
+ * This class is compiled for Java 8, so it must not refer to another class of Latchkey.
  */
 public final class JavaCheck {
 
