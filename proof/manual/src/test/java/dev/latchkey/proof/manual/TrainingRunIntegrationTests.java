@@ -12,6 +12,7 @@ import dev.latchkey.test.internal.ActionJvm;
 import dev.latchkey.test.internal.RecordingProxy;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -207,7 +208,9 @@ class TrainingRunIntegrationTests {
   void doesNotLogInToSkipMigrations() throws IOException {
     nameTheKindOfDatabase();
     try (ServerSocketChannel database = ServerSocketChannel.open()) {
-      database.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      database
+          .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
+          .configureBlocking(false);
 
       train(
           context -> assertThat(context.containsBean("flyway")).isTrue(),

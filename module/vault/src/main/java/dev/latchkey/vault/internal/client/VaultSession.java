@@ -349,8 +349,8 @@ final class VaultSession implements SessionManager {
   }
 
   /**
-   * Runs a task as soon as no login is in progress, possibly more than once. A login that
-   * completes after {@link #close()} still has to revoke its token.
+   * Runs a task as soon as no login is in progress, possibly more than once. A login that completes
+   * after {@link #close()} still has to revoke its token.
    */
   void afterLogin(Runnable task) {
     afterLogin = task;
