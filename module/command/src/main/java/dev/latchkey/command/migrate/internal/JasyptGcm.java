@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.Key;
@@ -20,6 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
  * message is a header, a nonce and the ciphertext. The header is authenticated, and consists of a
  * mark, the number of iterations and the salt.
  */
+@AccessesKeyMaterial
 final class JasyptGcm {
 
   private static final byte[] MARK = {'J', 'S', 'B', 2};
