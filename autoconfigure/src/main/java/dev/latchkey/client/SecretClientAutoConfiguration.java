@@ -1,6 +1,5 @@
 package dev.latchkey.client;
 
-import dev.latchkey.env.internal.raw.InheritedLoginsBindHandler;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

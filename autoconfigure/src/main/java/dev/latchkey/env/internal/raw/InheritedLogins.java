@@ -22,7 +22,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The properties of logins that rotating secrets replace. A password is <em>inherited</em> if its
  * property source has a lower precedence than the one that names the client's secret.
  *
- * <p>{@link InheritedLoginsBindHandler} skips a replaced property, and {@link ReferenceUses} leaves
+ * <p>The binder skips a replaced property, and {@link ReferenceUses} leaves
  * out its references. The property stays in the environment, so a placeholder that names it still
  * gets its value. Finding the properties looks up no secret.
  */
@@ -44,7 +44,7 @@ public final class InheritedLogins {
     return in(new RawProperties((ConfigurableEnvironment) environment));
   }
 
-  static InheritedLogins in(RawProperties properties) {
+  public static InheritedLogins in(RawProperties properties) {
     InheritedLogins logins = new InheritedLogins();
     if (ClientLogins.mayBeIn(properties) && properties.isEnabled()) {
       PropertyLayers layers = PropertyLayers.of(properties);

@@ -138,7 +138,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
   }
 
   /** Returns the sources as Spring Boot binds them, which find a name in any spelling. */
-  Iterable<ConfigurationPropertySource> relaxed() {
+  public Iterable<ConfigurationPropertySource> relaxed() {
     return fixed == null && !areWrapped() ? ConfigurationPropertySources.get(environment) : own();
   }
 

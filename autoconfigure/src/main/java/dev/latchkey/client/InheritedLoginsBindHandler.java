@@ -1,5 +1,7 @@
-package dev.latchkey.env.internal.raw;
+package dev.latchkey.client;
 
+import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
