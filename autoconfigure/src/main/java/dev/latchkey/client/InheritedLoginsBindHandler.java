@@ -4,6 +4,7 @@ import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -11,32 +12,45 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Binds {@link InheritedLogins} as if they were not set, and so resolves none of them. */
-public final class InheritedLoginsBindHandler extends AbstractBindHandler {
+/**
+ * Binds {@link InheritedLogins} as if they were not set, and so resolves none of them. A login is
+ * bound after all if a client without a rotating secret can get it too.
+ */
+final class InheritedLoginsBindHandler extends AbstractBindHandler {
+
+  private static final ConfigurationPropertyName SPRING = ConfigurationPropertyName.of("spring");
 
   private static final Set<String> LAST_ELEMENTS =
       Set.of("password", "username", "user", "url", "clientsecret", "config", "sasl.jaas.config");
 
   private final RawProperties properties;
+  private final SecretClients clients;
 
-  public InheritedLoginsBindHandler(BindHandler parent, ConfigurableEnvironment environment) {
+  InheritedLoginsBindHandler(BindHandler parent, RawProperties properties, SecretClients clients) {
     super(parent);
-    this.properties = new RawProperties(environment);
+    this.properties = properties;
+    this.clients = clients;
   }
 
   @Override
   public <T> @Nullable Bindable<T> onStart(
       ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Bindable<T> started = super.onStart(name, target, context);
-    if (!LAST_ELEMENTS.contains(name.getLastElement(Form.UNIFORM))
+    if (!SPRING.isAncestorOf(name)
+        || !LAST_ELEMENTS.contains(name.getLastElement(Form.UNIFORM))
         || EffectiveProperty.find(name, properties.relaxed()).isEmpty()
-        || !InheritedLogins.in(properties).contain(name.toString())) {
+        || !isSkipped(name.toString())) {
       return started;
     }
     // Liquibase's properties refuse a name that is left unbound.
     super.onSuccess(name, target, context, "");
     return null;
+  }
+
+  private boolean isSkipped(String property) {
+    InheritedLogins logins = InheritedLogins.in(properties);
+    Predicate<String> isSkipped = each -> logins.contain(each) && logins.isInherited(each);
+    return logins.clientOf(property).filter(it -> !clients.share(it, isSkipped)).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.client;
 
+import dev.latchkey.env.internal.raw.RawProperties;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -25,7 +26,8 @@ public final class SecretClientAutoConfiguration {
 
   @Bean
   static ConfigurationPropertiesBindHandlerAdvisor latchkeyInheritedLoginsAdvisor(
-      ConfigurableEnvironment environment) {
-    return parent -> new InheritedLoginsBindHandler(parent, environment);
+      ConfigurableEnvironment environment, SecretClients clients) {
+    RawProperties properties = new RawProperties(environment);
+    return parent -> new InheritedLoginsBindHandler(parent, properties, clients);
   }
 }

@@ -5,6 +5,7 @@ import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.Modules;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,15 @@ public final class SecretClients
         .collect(Collectors.groupingBy(each -> each.client().prefix()))
         .values()
         .forEach(ClientConnector::warnIfUnused);
+  }
+
+  /** Returns whether a client shares a skipped password with a bean that has no secret. */
+  boolean share(String client, Predicate<String> isSkipped) {
+    return ofClients()
+        .filter(each -> each.client().namedPrefix() != null)
+        .filter(each -> client.startsWith(each.client().prefix()))
+        .map(each -> new ClientSecrets(each.client(), beans, environment))
+        .anyMatch(new PasswordReaders(beans, environment, isSkipped)::includeOneWithout);
   }
 
   private Stream<ClientConnector<?>> ofClients() {

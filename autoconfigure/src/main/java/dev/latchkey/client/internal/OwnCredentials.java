@@ -30,7 +30,7 @@ public final class OwnCredentials {
             .formatted(credentials, client, origin.map(" from "::concat).orElse("")),
         (origin.isPresent()
                 ? "Remove the password there: the secret provides one for each connection. If other profiles need the password, keep it in the shared file, and move %1$s to the file of this profile."
-                : "Remove the password from the code that creates the client: the secret provides one for each connection. If a property supplies the password, you can instead set that property to an empty value in this profile.")
+                : "Set the password's property to an empty value in the configuration file of this profile, or remove the password from the code that creates the client: the secret provides one for each connection. If a client without a secret needs the same property, first give that client a property of its own.")
             .concat(" To use the password instead of the secret, set %1$s to an empty value.")
             .formatted(secret));
   }

@@ -2,6 +2,7 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
+import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.env.internal.raw.JasyptWrappers;
 import dev.latchkey.env.internal.raw.NotEmptyProperties;
 import dev.latchkey.env.internal.raw.RawProperties;
@@ -76,6 +77,7 @@ public record ConfiguredReferences(
     }
     // policies and backups must be complete before the variables are removed
     lookups.addAll(new NotEmptyProperties(known).references());
+    lookups.addAll(InheritedLogins.in(properties).referencesInDoubt(properties));
     Set<SecretReference> optional = new HashSet<>(lookups);
     optional.removeAll(required);
     Set<SecretReference> followed = new LinkedHashSet<>();

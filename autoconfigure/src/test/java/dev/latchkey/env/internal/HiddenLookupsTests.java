@@ -318,6 +318,10 @@ class HiddenLookupsTests {
           PW=             | a.old.password=${PW:REF};a.old.url=jdbc:h2:x;spring.datasource.url=jdbc:h2:y;latchkey.datasource.secret=s | a.old.password
           PW=             | a.old.password=${PW:REF};a.old.jdbc-url=x;a.new.jdbc-url=y;latchkey.datasources.new.secret=s | a.old.password
           PW=             | a.old.password=${PW:REF};a.old.jdbc-url=x;latchkey.datasources.old.secret= | a.old.password
+          A_REPORTS_PASSWORD= | a.reports.password=REF;a.reports.jdbc-url=x;a.old.jdbc-url=y;latchkey.datasources.reports.secret=s | a.reports.password
+          PW=               | PW=REF;a.datasource.read-only.password=${PW};a.datasource.read-only.url=x;spring.datasource.url=y;latchkey.datasources.readOnlyDataSource.secret=s | PW
+          PW=               | a.reports.password=${PW:REF};a.reports.url=${URL:x};latchkey.datasources.reportsPool.secret=s | a.reports.password
+          PW=               | a.orders.password=${PW:REF};a.orders.jdbc-url=x;a.reports.jdbc-url=y;latchkey.datasource.secret=s;latchkey.datasources.second.secret=s | a.orders.password
           PW=             | a.old.api.password=${PW:REF};a.old.api.url=https://x;latchkey.datasources.old.secret=s | a.old.api.password
           PW=             | spring.flyway.password=${PW:REF};spring.flyway.url=jdbc:h2:x;latchkey.datasource.secret=s | spring.flyway.password
           SPRING_RABBITMQ_SSL_KEYSTOREPASSWORD= | spring.rabbitmq.ssl.key-store-password=REF;latchkey.rabbitmq.secret=s | spring.rabbitmq.ssl.key-store-password
@@ -363,10 +367,6 @@ class HiddenLookupsTests {
           SPRING_DATASOURCE_PASSWORD= | spring.datasource.password=REF;latchkey.datasource.secret=s
           PW=               | spring.data.redis.password=${PW:REF};latchkey.redis.secret=s
           PW=               | PW=REF;spring.datasource.password=${PW};latchkey.datasources.dataSource.secret=s
-          A_REPORTS_PASSWORD= | a.reports.password=REF;a.reports.jdbc-url=x;a.old.jdbc-url=y;latchkey.datasources.reports.secret=s
-          PW=               | PW=REF;a.datasource.read-only.password=${PW};a.datasource.read-only.url=x;spring.datasource.url=y;latchkey.datasources.readOnlyDataSource.secret=s
-          PW=               | a.reports.password=${PW:REF};a.reports.url=${URL:x};latchkey.datasources.reportsPool.secret=s
-          PW=               | a.orders.password=${PW:REF};a.orders.jdbc-url=x;a.reports.jdbc-url=y;latchkey.datasource.secret=s;latchkey.datasources.second.secret=s
           PW=               | spring.security.oauth2.client.registration.my-idp.client-secret=${PW:REF};latchkey.oauth2.clients.my-idp.secret=s
           """)
   void startsIfAnEmptyVariableHidesNoSecretThatIsUsed(String variables, String file)

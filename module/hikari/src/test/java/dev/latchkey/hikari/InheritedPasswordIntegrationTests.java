@@ -237,8 +237,9 @@ class InheritedPasswordIntegrationTests {
   }
 
   @Test
-  void replacesThePasswordOfOnlyThePoolThatHasASecret() throws IOException {
-    write("application-prod.properties", twoLines.replace("datasource.", "datasources.reports."));
+  void startsAPoolWithItsOwnPrefixOnceItsPasswordIsEmpty() throws IOException {
+    String profile = twoLines.replace("datasource.", "datasources.reports.");
+    write("application-prod.properties", profile);
     write(
         "application.properties",
         """
@@ -250,7 +251,18 @@ class InheritedPasswordIntegrationTests {
         app.reports.password=${vault@%4$s/dev#password}
         """
             .formatted(server.uri(), database.url(), developer, mount));
+    String ofProduction = token;
+    token = server.rootToken();
+    assertThatException()
+        .isThrownBy(() -> application(Pools.class).profiles("prod").run())
+        .havingRootCause()
+        .withMessageContaining("the pool 'reports' also has a password of its own")
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).startsWith("Set the password's property to an empty"));
 
+    write("application-prod.properties", profile + "app.reports.password=");
+    token = ofProduction;
     try (ConfigurableApplicationContext context = application(Pools.class).profiles("prod").run()) {
       assertThat(TableReaders.user(context.getBean("reports", DataSource.class)))
           .isEqualTo(production);

@@ -11,8 +11,12 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
@@ -109,6 +113,21 @@ class MailSecretTests {
   }
 
   @Test
+  void refusesASenderThatInheritsAPasswordBelowItsOwnPrefix() {
+    ApplicationContextRunner own =
+        runner
+            .withUserConfiguration(NewsSender.class)
+            .withInitializer(Inherited.properties("app.news.host=a", "app.news.password=dev"));
+
+    fails(own, "the mail sender 'news' also has a password of its own", "to an empty value in");
+    own.withPropertyValues("app.news.password=")
+        .run(
+            context ->
+                assertThat(context.getBean(JavaMailSenderImpl.class).getUsername())
+                    .isEqualTo("shop"));
+  }
+
+  @Test
   void failsWhenThereIsNoUsername() {
     application.write(Map.of("password", "first"));
     fails(runner, "the secret has no field 'username'", "latchkey.mail.username-field");
@@ -157,5 +176,16 @@ class MailSecretTests {
                   LatchkeyException.class,
                   failure -> assertThat(failure.action()).contains(action));
         });
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableConfigurationProperties
+  static class NewsSender {
+
+    @Bean
+    @ConfigurationProperties("app.news")
+    JavaMailSenderImpl news() {
+      return new JavaMailSenderImpl();
+    }
   }
 }

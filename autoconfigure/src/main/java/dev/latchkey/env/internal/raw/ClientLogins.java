@@ -3,7 +3,6 @@ package dev.latchkey.env.internal.raw;
 import static dev.latchkey.env.internal.raw.PropertyLayers.uniform;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,11 +43,6 @@ public final class ClientLogins {
           List.of("latchkey.kafka"),
           Pattern.compile("springsecurityoauth2clientregistration([a-z0-9]+)clientsecret"),
           List.of("latchkey.oauth2.clients.$1"));
-
-  private static final Pattern OF_SENDER =
-      Pattern.compile("(?!spring\\.)(.+)\\.(?:password|username)");
-
-  private static final Pattern SENDER_WORD = Pattern.compile("(?:java|^e)?mail|smtp|senders?");
 
   private final PropertyLayers layers;
   private final RawProperties properties;
@@ -106,58 +100,9 @@ public final class ClientLogins {
     return Optional.empty();
   }
 
-  /**
-   * Returns the client with a secret that a username or a password belongs to, also below a prefix
-   * of the application. It returns none if in doubt, because another client may need that login.
-   */
-  Optional<String> of(String property) {
-    if (!property.contains(".")) {
-      return Optional.empty();
-    }
-    RotatingPools pools = new RotatingPools(layers, named(POOLS));
-    Optional<String> ofBoot = ofSpringBoot(property);
-    if (ofBoot.isPresent()) {
-      return ofBoot.filter(client -> !client.equals(POOL) || !pools.mayHaveAnotherPrimary());
-    }
-    return pools
-        .beanOf(property)
-        .flatMap(bean -> find(bean.isEmpty() ? POOL : POOLS + bean))
-        .or(() -> ofSender(property))
-        .filter(this::hasSecret);
-  }
-
-  private Optional<String> ofSender(String property) {
-    Matcher login = OF_SENDER.matcher(property);
-    if (!login.matches()) {
-      return Optional.empty();
-    }
-    return RotatingPools.beanNamedLike(login.group(1), named(SENDERS), SENDER_WORD)
-        .filter(bean -> RotatingPools.isOnly(login.group(1), hostsNamedLike(bean)))
-        .map(SENDERS::concat);
-  }
-
-  /** A client of SFTP or IMAP can have the same word in its prefix. */
-  private Stream<String> hostsNamedLike(String sender) {
-    List<String> prefixes = new ArrayList<>();
-    layers.forEachConfigured((name, text) -> prefixes.add(name.replaceFirst("\\.[^.]*$", "")));
-    return prefixes.stream()
-        .filter(it -> RotatingPools.beanNamedLike(it, List.of(sender), SENDER_WORD).isPresent())
-        .filter(it -> layers.property(it + ".host").isPresent());
-  }
-
-  /** Returns the names of the pools that have a secret, with an empty one for the primary pool. */
-  List<String> pools() {
-    List<String> pools = new ArrayList<>(named(POOLS));
-    pools.removeIf(bean -> !hasSecret(POOLS + bean));
-    find(POOL).filter(this::hasSecret).ifPresent(primary -> pools.add(""));
-    return pools;
-  }
-
-  private List<String> named(String prefix) {
-    return clients.stream()
-        .filter(client -> client.startsWith(prefix))
-        .map(client -> client.substring(prefix.length()))
-        .toList();
+  /** Returns the number of pools that have a secret by the name of their bean. */
+  long namedPools() {
+    return clients.stream().filter(each -> each.startsWith(POOLS) && hasSecret(each)).count();
   }
 
   private Optional<String> find(String client) {

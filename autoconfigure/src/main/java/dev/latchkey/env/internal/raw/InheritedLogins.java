@@ -3,6 +3,7 @@ package dev.latchkey.env.internal.raw;
 import static dev.latchkey.env.internal.raw.PropertyLayers.uniform;
 
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -22,14 +25,18 @@ import org.springframework.util.function.SingletonSupplier;
  * The properties of logins that rotating secrets replace. A password is <em>inherited</em> if its
  * property source has a lower precedence than the one that names the client's secret.
  *
- * <p>The binder skips a replaced property, and {@link ReferenceUses} leaves
- * out its references. The property stays in the environment, so a placeholder that names it still
- * gets its value. Finding the properties looks up no secret.
+ * <p>The binder skips a replaced property, and {@link ReferenceUses} leaves out its references. The
+ * property stays in the environment, so a placeholder that names it still gets its value. Finding
+ * the properties looks up no secret.
  */
 public final class InheritedLogins {
 
-  /** In uniform form, as are the keys of the maps. */
-  private final Set<String> replaced = new HashSet<>();
+  private static final Pattern URL_OF_OWN_POOL =
+      Pattern.compile(
+          "(?!spring\\.(?:datasource|datasource\\.hikari|flyway|liquibase)\\.[^.]+$)(.+)\\.(?:url|jdbc-?[uU]rl)");
+
+  /** The client of each replaced property. The keys of all maps are in uniform form. */
+  private final Map<String, String> replaced = new HashMap<>();
 
   private final Set<String> inherited = new HashSet<>();
   private final Map<String, String> usernames = new HashMap<>();
@@ -58,7 +65,40 @@ public final class InheritedLogins {
 
   /** Returns whether a rotating secret replaces a property. */
   public boolean contain(String property) {
-    return !replaced.isEmpty() && replaced.contains(uniform(property));
+    return !replaced.isEmpty() && replaced.containsKey(uniform(property));
+  }
+
+  /** Returns the client whose secret replaces a property, such as {@code latchkey.redis}. */
+  public Optional<String> clientOf(String property) {
+    return Optional.ofNullable(replaced.get(uniform(property)));
+  }
+
+  /**
+   * Returns the references in the replaced login of {@code spring.datasource} if that may belong to
+   * a pool without a secret: there are more other pools without a password than pools with a secret
+   * of their own. Only the beans show which pool is primary, so policies include these references.
+   */
+  public List<SecretReference> referencesInDoubt(RawProperties properties) {
+    if (!replaced.containsValue("latchkey.datasource")) {
+      return List.of();
+    }
+    PropertyLayers layers = PropertyLayers.of(properties);
+    Set<String> pools = new HashSet<>();
+    layers.forEachConfigured(
+        (name, text) -> {
+          Matcher url = URL_OF_OWN_POOL.matcher(name);
+          if (url.matches()
+              && properties.resolveWithoutLookups(text).startsWith("jdbc:")
+              && text(layers, url.group(1) + ".password").isEmpty()) {
+            pools.add(uniform(url.group(1)));
+          }
+        });
+    return layers.names().stream()
+        .filter(name -> "latchkey.datasource".equals(replaced.get(uniform(name))))
+        .filter(_ -> pools.size() > new ClientLogins(layers, properties).namedPools())
+        .flatMap(name -> properties.references(text(layers, name)).stream())
+        .flatMap(each -> RawProperties.asReference(properties.resolve(each)).stream())
+        .toList();
   }
 
   /** Returns whether a username or a password is inherited, whether or not it is replaced. */
@@ -98,13 +138,13 @@ public final class InheritedLogins {
     Set<String> inheriting = new HashSet<>();
     for (Login each : logins(layers, clients, "password", "clientsecret", "jaasconfig")) {
       if (each.value().text().isBlank()) {
-        replaced.add(uniform(each.property()));
+        replaced.put(uniform(each.property()), each.client());
       } else if (!isInherited(each.property())) {
         contradictions.putIfAbsent(
             uniform(each.client()),
             EffectiveProperty.withOrigin(each.property(), each.value().origin()));
       } else if (!isNeededByStreams(each.property(), layers)) {
-        replaced.add(uniform(each.property()));
+        replaced.put(uniform(each.property()), each.client());
         inheriting.add(each.client());
       }
     }
@@ -114,7 +154,7 @@ public final class InheritedLogins {
           && isInherited(each.property())
           && properties.mayLeadToSecret(each.value().text())
           && each.mayBeInSecret(layers)) {
-        replaced.add(uniform(each.property()));
+        replaced.put(uniform(each.property()), each.client());
         usernames.putIfAbsent(uniform(each.client()), each.property());
       }
     }
@@ -127,7 +167,7 @@ public final class InheritedLogins {
             .flatMap(
                 name ->
                     clients
-                        .of(name)
+                        .ofSpringBoot(name)
                         .flatMap(
                             client -> layers.property(name).map(it -> new Login(name, it, client)))
                         .stream())
@@ -152,14 +192,15 @@ public final class InheritedLogins {
   private void findMigrations(PropertyLayers layers, String pool) {
     for (String tool : List.of("spring.flyway", "spring.liquibase")) {
       boolean isJdbc = pool.equals("spring.datasource");
-      if (contain(pool + ".password")
+      String client = replaced.get(uniform(pool + ".password"));
+      if (client != null
           && text(layers, tool + ".password").equals(placeholder(pool + ".password"))
           && repeats(layers, tool + ".user", pool + ".username")
           && (!isJdbc || repeats(layers, tool + ".url", pool + ".url"))) {
-        replaced.add(uniform(tool + ".password"));
-        replaced.add(uniform(tool + ".user"));
+        replaced.put(uniform(tool + ".password"), client);
+        replaced.put(uniform(tool + ".user"), client);
         if (isJdbc) {
-          replaced.add(uniform(tool + ".url"));
+          replaced.put(uniform(tool + ".url"), client);
         }
       }
     }

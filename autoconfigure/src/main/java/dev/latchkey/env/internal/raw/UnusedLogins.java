@@ -32,7 +32,6 @@ final class UnusedLogins {
    */
   private boolean isReplaced(String property) {
     return !uniform(property).endsWith("redisusername")
-        && (clients.ofSpringBoot(property).isPresent()
-            || new RotatingPools(layers, clients.pools()).haveLogin(property));
+        && clients.ofSpringBoot(property).isPresent();
   }
 }

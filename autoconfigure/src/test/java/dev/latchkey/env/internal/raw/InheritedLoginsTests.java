@@ -35,22 +35,15 @@ class InheritedLoginsTests {
           '' | POOL;DB_PASSWORD=REF | spring.datasource.password=${DB_PASSWORD};latchkey.lookups.not-empty=DB_PASSWORD
           '' | POOL | spring.datasource.password=REF;spring.flyway.password=${spring.datasource.password};spring.flyway.url=${spring.datasource.url}
           '' | POOL | spring.datasource.password=REF;spring.datasource.url=jdbc:a;a.old.url=jdbc:b;a.old.password=x
-          '' | POOL | a.orders.password=REF;a.orders.jdbc-url=x
-          '' | POOL;latchkey.datasources.reports.secret=s | a.orders.password=REF;a.orders.jdbc-url=x;a.reports.password=REF;a.reports.jdbc-url=y
           '' | latchkey.datasources.dataSource.secret=s | spring.datasource.password=REF
-          '' | latchkey.datasources.emailDataSource.secret=s | a.email.password=REF;a.email.url=${URL}
-          '' | latchkey.datasources.readOnlyPool.secret=s | spring.datasource.read-only.hikari.password=REF;spring.datasource.read-only.url=jdbc:a
-          DB_URL=jdbc:a | POOL | a.myOrders.password=REF;a.myOrders.url=${DB_URL};a.web.url=https://a
-          REPORTS_URL=jdbc:a | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=${REPORTS_URL}
-          '' | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=jdbc:a;api.reports.url=${URL}
           '' | POOL | spring.datasource.password=REF;a.payments.url=${URL}
           '' | latchkey.r2dbc.secret=s | spring.r2dbc.password=REF;spring.liquibase.password=${spring.r2dbc.password};spring.liquibase.url=jdbc:a
+          '' | POOL;latchkey.datasources.second.secret=s | spring.datasource.password=REF;a.reports.url=jdbc:b
           '' | latchkey.mongodb.secret=s | spring.mongodb.password=REF
           '' | latchkey.redis.secret=s | spring.data.redis.password=REF
           '' | latchkey.rabbitmq.secret=s | spring.rabbitmq.password=REF
           '' | latchkey.kafka.secret=s | spring.kafka.properties[sasl.jaas.config]=REF;spring.kafka.consumer.properties.sasl.jaas.config=REF
           '' | latchkey.mail.secret=s | spring.mail.password=REF
-          '' | latchkey.mail.senders.newsMailSender.secret=s | a.news.mail.password=REF;a.news.mail.host=x
           '' | latchkey.oauth2.clients.my-idp.secret=s | spring.security.oauth2.client.registration.myIdp.clientSecret=REF
           LATCHKEY_DATASOURCE_SECRET=s | spring.datasource.password=REF | ''
           DB_SECRET=s | '' | spring.datasource.password=REF;latchkey.datasource.secret=${DB_SECRET:}
@@ -96,6 +89,15 @@ class InheritedLoginsTests {
           URL=jdbc:b | POOL | spring.datasource.url=jdbc:a;spring.datasource.password=REF;a.primary.url=${URL}
           '' | POOL;a.primary.password= | spring.datasource.url=jdbc:a;spring.datasource.password=REF;a.primary.url=jdbc:b;a.primary.password=x
           '' | latchkey.mail.senders.newsMailSender.secret=s | a.news.mail.host=x;sftp.news.host=y;sftp.news.password=REF
+          '' | POOL | a.orders.password=REF;a.orders.jdbc-url=x
+          '' | POOL;latchkey.datasources.reports.secret=s | a.orders.password=REF;a.orders.jdbc-url=x;a.reports.password=REF;a.reports.jdbc-url=y
+          '' | latchkey.datasources.emailDataSource.secret=s | a.email.password=REF;a.email.url=${URL}
+          '' | latchkey.datasources.readOnlyPool.secret=s | spring.datasource.read-only.hikari.password=REF;spring.datasource.read-only.url=jdbc:a
+          DB_URL=jdbc:a | POOL | a.myOrders.password=REF;a.myOrders.url=${DB_URL};a.web.url=https://a
+          REPORTS_URL=jdbc:a | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=${REPORTS_URL}
+          '' | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=jdbc:a;api.reports.url=${URL}
+          '' | latchkey.mail.senders.newsMailSender.secret=s | a.news.mail.password=REF;a.news.mail.host=x
+          '' | latchkey.datasources.billingDataSource.secret=s | app.billing.password=REF;app.billing.url=${URL}
           '' | latchkey.redis.secret=s | spring.data.redis.sentinel.password=REF
           '' | latchkey.rabbitmq.secret=s | spring.rabbitmq.password=REF;spring.rabbitmq.stream.host=a
           '' | latchkey.kafka.secret=s | spring.kafka.streams.properties.sasl.jaas.config=REF
