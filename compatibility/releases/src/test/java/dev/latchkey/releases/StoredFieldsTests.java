@@ -139,7 +139,7 @@ class StoredFieldsTests {
       softly
           .assertThat(keys().customers().decrypt(column.toBytes(each.value()), data))
           .as("%s as it is written", each.name())
-          .isEqualTo(keys().customers().decrypt(bytes, data));
+          .isEqualTo(padded(keys().customers().decrypt(bytes, data)));
     }
     softly.assertAll();
   }
@@ -189,7 +189,7 @@ class StoredFieldsTests {
   @Order(Integer.MAX_VALUE - 1)
   void reencryptsRowsWithoutChangingThem() {
     Cells cells = new Cells(database(), keys().customers());
-    Map<String, String> recorded = cells.open();
+    Map<String, String> recorded = padded(cells.open());
 
     application.getBean(RotationEndpoint.class).perform("customers", "reencrypt", null, null);
 
@@ -206,12 +206,22 @@ class StoredFieldsTests {
   @Order(Integer.MAX_VALUE)
   void writesRowsAsTheReleaseDid() {
     Cells cells = new Cells(database(), keys().customers());
-    Map<String, String> recorded = cells.open();
+    Map<String, String> recorded = padded(cells.open());
 
     cells.deleteRows();
     FieldApplication.insertRows(application);
 
     assertThat(cells.open()).containsExactlyInAnyOrderEntriesOf(recorded);
+  }
+
+  /** A release may have written {@code true} without the space that hides its length. */
+  private static byte[] padded(byte[] recorded) {
+    return new String(recorded, UTF_8).equals("true") ? "true ".getBytes(UTF_8) : recorded;
+  }
+
+  private static Map<String, String> padded(Map<String, String> recorded) {
+    recorded.replaceAll((_, content) -> content.replaceFirst("\\|flag true$", "|flag true "));
+    return recorded;
   }
 
   private static JsonNode job(String keyset) {

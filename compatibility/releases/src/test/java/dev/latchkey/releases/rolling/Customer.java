@@ -6,6 +6,7 @@ import dev.latchkey.fields.annotation.Normalization;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +44,12 @@ class Customer {
   @Encrypted("customers")
   byte[] photo = {0, 1, -1};
 
+  @Encrypted("customers")
+  boolean verified = true;
+
+  @Encrypted("customers")
+  DayOfWeek billedOn = DayOfWeek.MONDAY;
+
   byte @Nullable [] emailIndex;
 
   /** A customer with the default values. */
@@ -53,6 +60,7 @@ class Customer {
   }
 
   String values() {
-    return List.of(email, iban, balance, seenAt, tags, Arrays.toString(photo)).toString();
+    return List.of(email, iban, balance, seenAt, tags, Arrays.toString(photo), verified, billedOn)
+        .toString();
   }
 }

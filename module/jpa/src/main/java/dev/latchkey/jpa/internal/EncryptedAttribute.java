@@ -16,6 +16,7 @@ import dev.latchkey.fields.internal.mapping.DeclaredEncryption.Attribute;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.ColumnKeys;
+import dev.latchkey.fields.internal.value.Conventions;
 import dev.latchkey.fields.internal.value.FormerCipher;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.fields.internal.value.ValueCipher;
@@ -26,6 +27,7 @@ import dev.latchkey.jpa.column.internal.DeclaredLimits;
 import dev.latchkey.jpa.column.internal.FormerConverter;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
 import dev.latchkey.jpa.column.internal.StatedElement;
+import dev.latchkey.jpa.hibernate.internal.HibernateJson;
 import dev.latchkey.jpa.index.internal.HiddenIndex;
 import jakarta.persistence.AttributeConverter;
 import java.io.Serializable;
@@ -186,19 +188,18 @@ public final class EncryptedAttribute implements UserType<Object> {
   }
 
   /** Connects it with its column. An entity can give a type to the elements of a generic list. */
-  void bind(Class<?> entity, String table, String name, ColumnCiphers ciphers) {
-    if (attribute.type() instanceof ParameterizedType generic) {
-      Type type = GenericTypeResolver.resolveType(generic, entity);
-      attribute =
-          new Attribute(
-              attribute.name(),
-              attribute.annotation(),
-              type,
-              attribute.form(),
-              attribute.conventions());
-      codec = FieldCodec.of(type);
-    }
-    declared = DeclaredEncryption.of(attribute, table, name, ciphers, former);
+  void bind(Class<?> entity, BasicValue value, String name, ColumnCiphers ciphers) {
+    Type type =
+        attribute.type() instanceof ParameterizedType generic
+            ? GenericTypeResolver.resolveType(generic, entity)
+            : attribute.type();
+    Conventions conventions =
+        attribute.conventions().with(HibernateJson.of(type, value, column.wasJson()));
+    attribute =
+        new Attribute(
+            attribute.name(), attribute.annotation(), type, attribute.form(), conventions);
+    declared = DeclaredEncryption.of(attribute, value.getTable().getName(), name, ciphers, former);
+    codec = declared.cipher().comparing();
   }
 
   void castBy(@Nullable Casts transformer) {
@@ -261,7 +262,9 @@ public final class EncryptedAttribute implements UserType<Object> {
   long plaintextBytes() {
     Class<?> type = returnedClass();
     long most = length == null ? PlaintextSize.DEFAULT_LENGTH : length;
-    return PlaintextSize.inBytes(most, type == byte[].class, PlaintextSize.isShort(type));
+    return PlaintextSize.withPadding(
+        PlaintextSize.inBytes(most, type == byte[].class, PlaintextSize.isShort(type)),
+        codec.longestConstant());
   }
 
   /** The index of its values, if it is searchable. */

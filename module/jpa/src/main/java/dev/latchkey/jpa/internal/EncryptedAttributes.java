@@ -212,7 +212,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
     }
 
     encrypted.castBy(Casts.of(column, encrypted));
-    encrypted.bind(entity.getMappedClass(), value.getTable().getName(), column.getName(), ciphers);
+    encrypted.bind(entity.getMappedClass(), value, column.getName(), ciphers);
     String name = value.getTable().getQualifiedTableName() + "." + column.getName();
     columns.put(name, encrypted);
     Properties parameters = new Properties();

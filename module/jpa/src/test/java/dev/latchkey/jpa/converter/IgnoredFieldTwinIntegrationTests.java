@@ -4,6 +4,7 @@ import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.latchkey.fields.annotation.Encrypted;
@@ -12,14 +13,17 @@ import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.jpa.Entities;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Version;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A converter stores a field that responses leave out, and so does {@code @Encrypted}. */
 class IgnoredFieldTwinIntegrationTests {
@@ -101,6 +105,42 @@ class IgnoredFieldTwinIntegrationTests {
 
           assertThat(application.find(Mailbox.class, 1L).login).hasToString("ann:changed");
           assertThat(application.find(Mailbox.class, 2L).login).hasToString("ann:changed alone");
+        });
+  }
+
+  static class Profile {
+    public String name = "ann";
+    @JsonIgnore Object attachment;
+  }
+
+  @Entity(name = "member")
+  static class Member {
+    @Id long id;
+    @Version int version;
+
+    @Encrypted("customers")
+    Profile profile = new Profile();
+  }
+
+  @Test
+  void staysCleanWithALoggerButRefusesToDropData() {
+    run(
+        Entities.with(Member.class),
+        application -> {
+          application.save(new Member());
+
+          application.inTransaction(
+              session ->
+                  session.find(Member.class, 0L).profile.attachment =
+                      LoggerFactory.getLogger("shop"));
+          assertThat(application.find(Member.class, 0L).version).isZero();
+
+          assertThatException()
+              .isThrownBy(
+                  () ->
+                      application.inTransaction(
+                          session -> session.find(Member.class, 0L).profile.attachment = "secret"))
+              .withStackTraceContaining("Profile.attachment would be lost");
         });
   }
 

@@ -92,7 +92,8 @@ final class FieldTarget implements Target {
               /* keepsOffsets= */ false,
               /* hasNanosecondDurations= */ true,
               /* hasOrdinals= */ false,
-              /* written= */ null));
+              /* written= */ null,
+              /* json= */ null));
 
   private final ColumnCiphers ciphers;
   private final List<Context> contexts;

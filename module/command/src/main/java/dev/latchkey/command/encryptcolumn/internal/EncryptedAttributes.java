@@ -16,6 +16,7 @@ import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.value.StoredForm;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Types;
@@ -61,6 +62,9 @@ record EncryptedAttributes(
   /** The codes of JDBC and of Hibernate for columns of bytes. */
   private static final Set<Integer> BYTES =
       Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB, 4003);
+
+  /** Hibernate's code for a JSON column. */
+  private static final int JSON = 3001;
 
   /** The annotations that give a field's column another name or other values. */
   private static final List<String> MAPPED_OTHERWISE =
@@ -227,7 +231,7 @@ record EncryptedAttributes(
                 constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE),
                 converter(annotations)),
             TableDeclaration.storage(
-                field, isBytes ? StoredForm.BYTES : StoredForm.TEXT, isShort(field)),
+                field, isBytes ? StoredForm.BYTES : StoredForm.TEXT, isShort(field), padded(field)),
             index,
             history == null ? null : TableDeclaration.history(history, field, fields),
             review.verdict(naming.doubt() == null && !classes.convertsAutomatically(field)),
@@ -242,7 +246,9 @@ record EncryptedAttributes(
     if (!hasKnownRows || naming.isQuoted(columnName(ids.get(0)))) {
       return attribute.inDoubt("its rows");
     }
-    if (type == null || AMBIGUOUS_TYPES.stream().anyMatch(each -> each.isAssignableFrom(type))) {
+    if (type == null
+        || needsMapper(field)
+        || AMBIGUOUS_TYPES.stream().anyMatch(each -> each.isAssignableFrom(type))) {
       return attribute.inDoubt("its type");
     }
     if (!isRewritable(field, entity) || classes.convertsAutomatically(field)) {
@@ -338,6 +344,28 @@ record EncryptedAttributes(
     return type == null
         ? own == null || own.parent().equals("java/lang/Enum")
         : PlaintextSize.isShort(type);
+  }
+
+  /** Returns the bytes of the longest constant of the application's enum, with its quotes. */
+  private int padded(Field field) {
+    CompiledClass own = classes.get(field.type().replace('.', '/'));
+    return own == null || !own.parent().equals("java/lang/Enum")
+        ? 0
+        : own.fields().stream()
+            .filter(each -> each.type().equals(field.type()))
+            .map(
+                each ->
+                    requireNonNullElse(
+                        each.annotations().text("JsonProperty", "value"), each.name()))
+            .mapToInt(each -> each.getBytes(StandardCharsets.UTF_8).length + 2)
+            .max()
+            .orElse(0);
+  }
+
+  /** Only the application has the mapper of a JSON column, and the classes in a list or a map. */
+  private static boolean needsMapper(Field field) {
+    return Objects.equals(field.annotations().value("JdbcTypeCode", "value"), JSON)
+        || field.refersTo().stream().anyMatch(each -> ofJdk(each.replace('/', '.')) == null);
   }
 
   private @Nullable String history(CompiledClass entity, Field field) {

@@ -27,8 +27,9 @@ final class TableDeclaration {
    * Reads the length and the scale of an attribute.
    *
    * @param isShort whether the attribute is a number, a time, an enum or the like
+   * @param padded the bytes to which the constants of an enum are padded; 0 for other types
    */
-  static Storage storage(Field field, StoredForm form, boolean isShort) {
+  static Storage storage(Field field, StoredForm form, boolean isShort, int padded) {
     Annotations annotations = field.annotations();
     // as at startup, a constraint of Bean Validation replaces what @Column says
     int length =
@@ -45,7 +46,10 @@ final class TableDeclaration {
     return new Storage(
         form,
         new AttributeColumn.Mapping(
-            /* isWritten= */ true, bytes, isDeclared ? bytes : 0, annotations.has("Lob")),
+            /* isWritten= */ true,
+            PlaintextSize.withPadding(bytes, padded),
+            isDeclared ? bytes : 0,
+            annotations.has("Lob")),
         DeclaredDigits.of(field));
   }
 

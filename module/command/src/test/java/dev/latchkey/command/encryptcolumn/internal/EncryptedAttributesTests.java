@@ -2,6 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -135,6 +136,36 @@ class EncryptedAttributesTests {
     String note;
   }
 
+  static class OwnElements {
+    @Id Long id;
+
+    @Encrypted("notes")
+    List<Address> addresses;
+  }
+
+  enum Wordy {
+    SHORT,
+    @JsonProperty(WithWordyEnum.LONGEST)
+    LONG
+  }
+
+  static class WithWordyEnum {
+    static final String LONGEST =
+        "A description of the constant, which an application shows to its users as it is. The"
+            + " smallest column that the command creates has too little room for it.";
+
+    @Id Long id;
+
+    @Encrypted("notes")
+    Wordy state;
+  }
+
+  @Test
+  void makesRoomForThePaddingOfAnEnum() throws IOException {
+    assertThat(compiled("WithWordyEnum", "Wordy").getFirst().storage().mapping().plaintextBytes())
+        .isEqualTo(WithWordyEnum.LONGEST.length() + 2);
+  }
+
   static class OwnType {
     @Id Long id;
 
@@ -229,6 +260,7 @@ class EncryptedAttributesTests {
     "WithConverter, its column",
     "WithAcronym, its column",
     "OwnType, its type",
+    "OwnElements, its type",
     "Base Person SameColumn, which of its classes writes the column",
     "Base Person OwnStrategy, its naming strategy"
   })

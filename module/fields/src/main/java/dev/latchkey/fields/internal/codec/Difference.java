@@ -18,20 +18,22 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * @param path where, such as {@code Card.pin}; it contains no value
+ * @param isWriteOnly whether the field is lost because of {@code JsonProperty.Access.WRITE_ONLY}
  */
-record Difference(String path, Weight weight) {
+record Difference(String path, Weight weight, boolean isWriteOnly) {
 
   /** What a difference costs, in ascending order. */
   enum Weight {
     HARMLESS,
-    /** An ignored field is not stored. A save only warns, but a run leaves the row as it is. */
+    /** An ignored field loses plain data. Only the mode {@code WRITE} accepts that. */
     OMISSION,
     LOSS
   }
 
-  static final Difference LOSS = new Difference("", Weight.LOSS);
-  static final Difference HARMLESS = new Difference("", Weight.HARMLESS);
-  static final Difference OMISSION = new Difference("", Weight.OMISSION);
+  static final Difference LOSS = new Difference("", Weight.LOSS, false);
+  static final Difference WRITE_ONLY = new Difference("", Weight.LOSS, true);
+  static final Difference HARMLESS = new Difference("", Weight.HARMLESS, false);
+  static final Difference OMISSION = new Difference("", Weight.OMISSION, false);
 
   /** Returns whether what is read back means something else. */
   boolean changesMeaning() {
@@ -51,6 +53,6 @@ record Difference(String path, Weight weight) {
 
   /** Returns this difference as seen from the object that contains the value. */
   Difference in(String owner) {
-    return new Difference(owner + path, weight);
+    return new Difference(owner + path, weight, isWriteOnly);
   }
 }

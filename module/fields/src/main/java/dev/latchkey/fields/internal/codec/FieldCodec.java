@@ -37,8 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Converts values to bytes: text and bytes as they are, everything else as JSON.
  *
  * @param storesIgnored whether the JSON includes {@linkplain IgnoredFields ignored fields}
+ * @param mayDrop whether an ignored field may lose plain data
  */
-public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
+public record FieldCodec<T>(JavaType type, boolean storesIgnored, boolean mayDrop) {
 
   private static final JsonMapper JSON = Mappers.VISIBLE;
 
@@ -69,22 +70,47 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
 
   /** The codec of a type, which may have type parameters. */
   public static <T> FieldCodec<T> of(Type type) {
-    return new FieldCodec<>(JSON.constructType(type), IgnoredFields.mayOccurIn(type));
+    return new FieldCodec<>(JSON.constructType(type), IgnoredFields.mayOccurIn(type), false);
   }
 
   /** Returns the input of a blind index, which has no ignored fields. */
   public static byte[] toIndex(Object value) {
-    return new FieldCodec<>(JSON.constructType(value.getClass()), false).write(value);
+    return new FieldCodec<>(JSON.constructType(value.getClass()), false, true).write(value);
   }
 
   /** Returns the codec that leaves out ignored fields, as the application's own JSON does. */
   public FieldCodec<T> withoutIgnored() {
-    return storesIgnored ? new FieldCodec<>(type, false) : this;
+    return new FieldCodec<>(type, false, true);
   }
 
   /** Returns written bytes without their ignored fields. */
   public byte[] withoutIgnored(byte[] written) {
     return storesIgnored ? IgnoredFields.removeFrom(written, type) : written;
+  }
+
+  /** Returns the codec that drops an ignored field which it cannot store, instead of refusing. */
+  public FieldCodec<T> dropping() {
+    return new FieldCodec<>(type, storesIgnored, true);
+  }
+
+  /** Returns the ignored fields that are stored for a type, such as {@code Login.password}. */
+  public static Set<String> storedIgnored(Type type) {
+    return IgnoredFields.namesIn(type);
+  }
+
+  /** Returns the most bytes of a boolean or of an enum's constant; 0 for any other type. */
+  public int longestConstant() {
+    Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
+    Object[] constants = raw == Boolean.class ? new Object[] {true, false} : raw.getEnumConstants();
+    int longest = 0;
+    for (Object each : constants == null ? new Object[0] : constants) {
+      try {
+        longest = Math.max(longest, JSON.writeValueAsBytes(each).length);
+      } catch (JacksonException _) {
+        // only the save of this constant is refused
+      }
+    }
+    return longest;
   }
 
   public byte[] write(T value) {
@@ -110,30 +136,8 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
     return writeFaithfully(value, harmless -> {});
   }
 
-  /** The same, and passes on where it reads back with a harmless difference or an omission. */
+  /** The same, and passes on where it reads back with a harmless difference. */
   public byte[] writeFaithfully(T value, Consumer<String> harmless) {
-    return writeChecked(value, difference -> harmless.accept(difference.path()));
-  }
-
-  /**
-   * Writes a value of which nothing else will remain.
-   *
-   * @throws UnfaithfulValueException also if an ignored field would be lost
-   */
-  public byte[] writeCompletely(T value) {
-    return writeChecked(
-        value,
-        difference -> {
-          if (difference.weight() == Difference.Weight.OMISSION) {
-            throw new UnfaithfulValueException(
-                "%s would be lost, because Jackson ignores it, and it cannot be stored as plain data"
-                    .formatted(difference.path()),
-                "Give it a type such as String, a record or a list. %s.".formatted(TO_LEAVE_OUT));
-          }
-        });
-  }
-
-  private byte[] writeChecked(T value, Consumer<Difference> tolerated) {
     if (value instanceof String text && hasLoneSurrogate(text)) {
       throw new UnfaithfulValueException(
           "the text contains half of a surrogate pair, which UTF-8 cannot store",
@@ -162,25 +166,62 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
               .formatted(value.getClass().getSimpleName(), ex.getClass().getSimpleName()),
           "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
     }
-    String difference = loss(value, copy, tolerated);
+    Difference difference = loss(value, copy, harmless);
     if (difference != null) {
-      throw new UnfaithfulValueException(
-          "%s would not read back as it is saved".formatted(difference),
-          "Declare its exact type instead of Object or a supertype, and let Jackson write and read"
-              + " all its fields. %s.".formatted(TO_LEAVE_OUT));
+      throw refusal(difference);
     }
     return bytes;
   }
 
-  /** Where what is read back means something else; null if nowhere. */
-  private static @Nullable String loss(
-      Object saved, @Nullable Object read, Consumer<Difference> tolerated) {
-    Difference difference = ValueComparison.of(saved, read, JSON);
-    if (difference == null || difference.changesMeaning()) {
-      return difference == null ? null : difference.path();
+  private static UnfaithfulValueException refusal(Difference difference) {
+    if (!difference.changesMeaning()) {
+      return new UnfaithfulValueException(
+          "%s would be lost, because Jackson ignores it, and it cannot be stored in the ciphertext"
+              .formatted(difference.path()),
+          ("To store it, remove the annotation that hides it, such as @JsonIgnore. Or declare its"
+                  + " exact type, such as String, and the exact type of each object around it, in a"
+                  + " class without @JsonAnySetter. %s.")
+              .formatted(TO_LEAVE_OUT));
     }
-    tolerated.accept(difference);
-    return null;
+    return new UnfaithfulValueException(
+        "%s would not read back as it is saved".formatted(difference.path()),
+        difference.isWriteOnly()
+            ? "Jackson never writes a field with the access WRITE_ONLY. Instead, put @JsonIgnore on"
+                + " its getter and @JsonProperty on its setter, or give requests a class of their own."
+            : "Declare its exact type instead of Object or a supertype, and let Jackson write and read"
+                + " all its fields. %s.".formatted(TO_LEAVE_OUT));
+  }
+
+  /**
+   * Compares a value with what is read from the plaintext that will replace its ciphertext.
+   *
+   * @throws UnfaithfulValueException if the plaintext lacks a part of the value
+   */
+  public void requireKept(T value, @Nullable T fromPlaintext) {
+    Difference difference = loss(value, fromPlaintext, _ -> {});
+    if (difference != null && difference.changesMeaning()) {
+      throw new UnfaithfulValueException(
+          "%s would not read back from the plaintext".formatted(difference.path()),
+          "Name a converter that writes all of it in @Formerly(converter = ...). To accept the"
+              + " difference, save the entity in Plaintext.WRITE.");
+    }
+    if (difference != null) {
+      throw new UnfaithfulValueException(
+          "%s has a value that would be lost, because Jackson ignores the field"
+              .formatted(difference.path()),
+          "Remove the annotation that hides it, such as @JsonIgnore, or clear the field.");
+    }
+  }
+
+  /** Returns what a value loses when it is read back; null if nothing. */
+  private @Nullable Difference loss(
+      Object saved, @Nullable Object read, Consumer<String> harmless) {
+    Difference difference = ValueComparison.of(saved, read, JSON);
+    if (difference != null && difference.weight() == Difference.Weight.HARMLESS) {
+      harmless.accept(difference.path());
+      return null;
+    }
+    return mayDrop && !Difference.isLoss(difference) ? null : difference;
   }
 
   private static boolean hasLoneSurrogate(String text) {
@@ -206,11 +247,21 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
     if (hasNanos) {
       return (T) Timestamp.from(JSON.readValue(bytes, Instant.class));
     }
-    T value = storesIgnored ? (T) IgnoredFields.read(bytes, type) : JSON.readValue(bytes, type);
+    T value =
+        (T)
+            (storesIgnored
+                ? IgnoredFields.read(bytes, type)
+                : Mappers.VISIBLE_READER.read(bytes, type));
     if (value instanceof Calendar calendar) {
       calendar.setTimeZone(TimeZone.getDefault()); // as from a plain column; Jackson's is UTC
     }
     return value;
+  }
+
+  /** Returns whether the JSON from which a value was read has {@link UnknownNames}. */
+  public boolean missesNames(String json, T value) {
+    return UnknownNames.areIn(
+        json, value, text -> read(text.getBytes(UTF_8)), Mappers.WITH_NULLS::writeValueAsString);
   }
 
   /** Whether text that was stored without encryption is JSON, and not the bare text of a value. */
@@ -243,7 +294,7 @@ public record FieldCodec<T>(JavaType type, boolean storesIgnored) {
   public @Nullable T copy(T value, Consumer<String> harmless) {
     try {
       T copy = read(write(value).clone());
-      return loss(value, copy, it -> harmless.accept(it.path())) == null ? copy : null;
+      return loss(value, copy, harmless) == null ? copy : null;
     } catch (JacksonException ex) {
       return null;
     }

@@ -14,8 +14,8 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /**
- * Writes an ignored field only if its value reads back, so that one such field costs neither the
- * save nor the other ignored fields.
+ * Writes an ignored field only if its value reads back, so that a lock in one such field costs
+ * neither the save nor the other ignored fields.
  */
 final class IgnoredFieldWriter extends BeanPropertyWriter {
 
@@ -55,7 +55,7 @@ final class IgnoredFieldWriter extends BeanPropertyWriter {
       byte[] json =
           Mappers.WHOLE.writerFor(getType()).withAttribute(TRIAL, true).writeValueAsBytes(value);
       return !Difference.isLoss(
-          ValueComparison.of(value, Mappers.WHOLE.readValue(json, getType()), Mappers.VISIBLE));
+          ValueComparison.of(value, Mappers.WHOLE_READER.read(json, getType()), Mappers.VISIBLE));
     } catch (JacksonException ex) {
       return false;
     }

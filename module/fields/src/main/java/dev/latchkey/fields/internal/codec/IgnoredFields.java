@@ -2,11 +2,14 @@ package dev.latchkey.fields.internal.codec;
 
 import static dev.latchkey.fields.internal.codec.Difference.isLoss;
 import static dev.latchkey.fields.internal.codec.Mappers.VISIBLE;
+import static dev.latchkey.fields.internal.codec.Mappers.VISIBLE_READER;
 import static dev.latchkey.fields.internal.codec.Mappers.WHOLE;
+import static dev.latchkey.fields.internal.codec.Mappers.WHOLE_READER;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 import static org.springframework.core.annotation.AnnotatedElementUtils.hasAnnotation;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.latchkey.annotation.internal.FieldTypes;
 import java.lang.reflect.AnnotatedElement;
@@ -17,6 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import tools.jackson.core.JacksonException;
@@ -29,7 +34,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class IgnoredFields {
 
   private final Set<List<?>> visited = new HashSet<>();
-  private boolean isFound;
+  private final Set<String> names = new TreeSet<>();
+  private final Set<Class<?>> subtypes = new HashSet<>();
+  private boolean isPolymorphic;
   private boolean isPositional;
 
   private IgnoredFields() {}
@@ -41,7 +48,17 @@ final class IgnoredFields {
   static boolean mayOccurIn(Type type) {
     IgnoredFields search = new IgnoredFields();
     search.visit(ResolvableType.forType(type), null);
-    return search.isFound && !search.isPositional;
+    return (search.isPolymorphic || !search.names.isEmpty()) && !search.isPositional;
+  }
+
+  /** Returns the names of those fields, also in the subtypes that are declared. */
+  static Set<String> namesIn(Type type) {
+    IgnoredFields search = new IgnoredFields();
+    Set<Type> searched = new HashSet<>();
+    for (Set<Type> next = Set.of(type); searched.addAll(next); next = Set.copyOf(search.subtypes)) {
+      next.forEach(each -> search.visit(ResolvableType.forType(each), null));
+    }
+    return search.names;
   }
 
   private void visit(ResolvableType type, @Nullable JsonField parent) {
@@ -65,14 +82,23 @@ final class IgnoredFields {
       field.members().forEach(this::examine);
       boolean isIgnored = field.isIgnored();
       if (!isIgnored || field.isData()) {
-        isFound |= isIgnored;
+        if (isIgnored) {
+          names.add(
+              field.field().getDeclaringClass().getSimpleName() + "." + field.field().getName());
+        }
         visit(FieldTypes.of(field.field()), field);
       }
     }
   }
 
   private void examine(AnnotatedElement element) {
-    isFound |= hasAnnotation(element, JsonTypeInfo.class); // its subtypes are not known
+    isPolymorphic |= hasAnnotation(element, JsonTypeInfo.class); // it may have any subtype
+    JsonSubTypes declared = findMergedAnnotation(element, JsonSubTypes.class);
+    if (declared != null) {
+      Stream.of(declared.value()).forEach(each -> subtypes.add(each.value()));
+    } else if (element instanceof Class<?> type && type.isSealed()) {
+      subtypes.addAll(List.of(type.getPermittedSubclasses()));
+    }
     JsonFormat format = findMergedAnnotation(element, JsonFormat.class);
     isPositional |= format != null && format.shape() == JsonFormat.Shape.ARRAY;
   }
@@ -87,8 +113,8 @@ final class IgnoredFields {
     try {
       byte[] whole = WHOLE.writeValueAsBytes(value);
       return Arrays.equals(whole, visible)
-              || isLost(value, WHOLE.readValue(whole, type))
-              || isLost(VISIBLE.readValue(visible, type), VISIBLE.readValue(whole, type))
+              || isLost(value, WHOLE_READER.read(whole, type))
+              || isLost(VISIBLE_READER.read(visible, type), VISIBLE_READER.read(whole, type))
           ? visible
           : whole;
     } catch (JacksonException ex) {
@@ -103,9 +129,9 @@ final class IgnoredFields {
   /** Reads JSON with its ignored fields. */
   static Object read(byte[] json, JavaType type) {
     try {
-      return WHOLE.readValue(json, type);
+      return WHOLE_READER.read(json, type);
     } catch (JacksonException ex) {
-      return VISIBLE.readValue(json, type); // a getter or an earlier field may have had the name
+      return VISIBLE_READER.read(json, type); // a getter or an earlier field may have had the name
     }
   }
 

@@ -84,6 +84,17 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
         || !ofOwner(JsonIncludeProperties.class).map(JsonIncludeProperties::value).allMatch(names);
   }
 
+  /** Returns whether Jackson reads this field, but never writes it. */
+  boolean isWriteOnly() {
+    Stream<JsonProperty> ofParameters =
+        Stream.of(owner.getDeclaredConstructors())
+            .flatMap(each -> Stream.of(each.getParameters()))
+            .filter(each -> each.getName().equals(field.getName()))
+            .flatMap(each -> Stream.ofNullable(each.getAnnotation(JsonProperty.class)));
+    return Stream.concat(annotations(JsonProperty.class), ofParameters)
+        .anyMatch(each -> each.access() == JsonProperty.Access.WRITE_ONLY);
+  }
+
   /** Returns whether an annotation says that this field is not part of the object's state. */
   boolean isDerived() {
     return annotations(Transient.class).anyMatch(Transient::value)

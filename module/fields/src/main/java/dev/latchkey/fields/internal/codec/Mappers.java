@@ -1,10 +1,17 @@
 package dev.latchkey.fields.internal.codec;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
@@ -40,5 +47,54 @@ final class Mappers {
   static final JsonMapper COMPARABLE_VISIBLE = SortedSets.addTo(VISIBLE);
   static final JsonMapper COMPARABLE_WHOLE = SortedSets.addTo(WHOLE);
 
+  /** Also writes the fields that {@code @JsonInclude} leaves out. */
+  static final JsonMapper WITH_NULLS =
+      VISIBLE.rebuild().annotationIntrospector(new WithoutInclusion()).build();
+
+  static final Reader VISIBLE_READER = Reader.of(VISIBLE);
+  static final Reader WHOLE_READER = Reader.of(WHOLE);
+
   private Mappers() {}
+
+  /**
+   * Reads with Jackson's Kotlin module if the application has it, since only that module knows the
+   * defaults of a constructor. The module never writes, because it changes names such as {@code
+   * isActive}.
+   */
+  record Reader(JsonMapper plain, @Nullable JsonMapper kotlin) {
+
+    private static final String KOTLIN = "tools.jackson.module.kotlin.KotlinModule";
+
+    static Reader of(JsonMapper plain) {
+      try {
+        Object module = Class.forName(KOTLIN).getConstructor().newInstance();
+        return new Reader(plain, plain.rebuild().addModule((JacksonModule) module).build());
+      } catch (ClassNotFoundException _) {
+        return new Reader(plain, null);
+      } catch (ReflectiveOperationException ex) {
+        throw new IllegalStateException("Cannot create Jackson's Kotlin module", ex);
+      }
+    }
+
+    Object read(byte[] json, JavaType type) {
+      try {
+        return (kotlin == null ? plain : kotlin).readValue(json, type);
+      } catch (RuntimeException ex) {
+        if (kotlin == null) {
+          throw ex;
+        }
+        return plain.readValue(json, type); // the module is stricter, as with null in a list
+      }
+    }
+  }
+
+  private static final class WithoutInclusion extends JacksonAnnotationIntrospector {
+
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated member) {
+      return JsonInclude.Value.empty();
+    }
+  }
 }

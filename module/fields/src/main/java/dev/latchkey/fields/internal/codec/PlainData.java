@@ -65,7 +65,7 @@ final class PlainData {
     return isObject(raw) && Stream.of(type.getGenerics()).allMatch(this::test);
   }
 
-  private static boolean isValue(Class<?> type) {
+  static boolean isValue(Class<?> type) {
     return BeanUtils.isSimpleValueType(type)
         || type.getPackageName().equals("java.time")
         || Calendar.class.isAssignableFrom(type)

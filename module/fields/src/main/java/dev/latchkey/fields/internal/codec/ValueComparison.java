@@ -18,12 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.StampedLock;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
@@ -38,16 +33,13 @@ import tools.jackson.databind.ObjectMapper;
  */
 final class ValueComparison {
 
-  private static final List<Class<?>> LOCKS =
-      List.of(Lock.class, ReadWriteLock.class, StampedLock.class, Condition.class, Semaphore.class);
-
   private final ObjectMapper json;
 
   /** The objects that are being compared, which may refer to each other. */
   private final IdentityHashMap<Object, Object> entered = new IdentityHashMap<>(4);
 
-  /** The objects that were reached so far. An ignored field with one is a back reference. */
-  private final Set<@Nullable Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
+  /** The objects that have read back so far. An ignored field that refers to one loses nothing. */
+  private final Set<@Nullable Object> kept = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
   /** The field that is being compared. */
   private @Nullable JsonField current;
@@ -61,7 +53,11 @@ final class ValueComparison {
 
   /** The worst difference; null if there is none. */
   static @Nullable Difference of(Object saved, @Nullable Object read, ObjectMapper json) {
-    Difference difference = new ValueComparison(json).compare(saved, read);
+    ValueComparison comparison = new ValueComparison(json);
+    Difference difference = comparison.compare(saved, read);
+    if (difference != null && difference.weight() == Difference.Weight.OMISSION) {
+      difference = comparison.compare(saved, read); // the field may refer to a later object
+    }
     return difference == null ? null : difference.in(saved.getClass().getSimpleName());
   }
 
@@ -223,7 +219,6 @@ final class ValueComparison {
     if (entered.put(saved, read) != null) {
       return null;
     }
-    visited.add(saved);
     JsonField parent = current;
     Difference worst = null;
     for (Class<?> type = saved.getClass();
@@ -239,6 +234,9 @@ final class ValueComparison {
     }
     current = parent;
     entered.remove(saved);
+    if (!isLoss(worst)) {
+      kept.add(saved);
+    }
     return worst;
   }
 
@@ -252,32 +250,22 @@ final class ValueComparison {
     }
     Object value = ReflectionUtils.getField(field, saved);
     Object other = ReflectionUtils.getField(field, read);
-    boolean isKnown = visited.contains(value);
     Difference difference = compare(value, other);
+    if (difference == null) {
+      return null;
+    }
     if (!isLoss(difference)) {
-      return difference;
+      return Scalars.isAbsent(value) && compared.isIgnored() ? null : difference;
     }
     if (compared.isIgnored()) {
-      if (compared.isDerived() || isKnown || isLock(value) || isReference(value)) {
-        return null;
-      }
-      visited.remove(value); // the comparison with another candidate has to find this again
-      return Difference.OMISSION;
+      return !compared.isDerived() && new DroppedValue(entered.keySet(), kept).hasData(value)
+          ? Difference.OMISSION
+          : null;
     }
-    return isNormalized(compared, saved, read) ? HARMLESS : difference;
-  }
-
-  private static boolean isLock(@Nullable Object value) {
-    return value != null
-        && (value.getClass() == Object.class
-            || LOCKS.stream().anyMatch(each -> each.isInstance(value)));
-  }
-
-  /** Returns whether a value is an entity, or lists only objects that contain this one. */
-  private boolean isReference(@Nullable Object value) {
-    return value instanceof Collection<?> all
-        ? !all.isEmpty() && all.stream().allMatch(entered::containsKey)
-        : value != null && PlainData.isEntity(value.getClass());
+    if (isNormalized(compared, saved, read)) {
+      return HARMLESS;
+    }
+    return compared.isWriteOnly() ? Difference.WRITE_ONLY : difference;
   }
 
   /** Whether the accessors of a field make the difference, and drop no information by it. */

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.mapping;
 
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.syntax.Sql;
 import dev.latchkey.sql.internal.syntax.Token;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,14 @@ public final class PlaintextSize {
       return length;
     }
     return isShort && length == DEFAULT_LENGTH ? 0 : length * BYTES_PER_CHARACTER;
+  }
+
+  /** Returns the bytes of an enum's padded constants if they need a larger column than others. */
+  public static long withPadding(long bytes, long padded) {
+    StoredForm form = StoredForm.TEXT;
+    return ColumnDefinition.sizeFor(padded, form) > ColumnDefinition.sizeFor(bytes, form)
+        ? padded
+        : bytes;
   }
 
   /**

@@ -51,11 +51,15 @@ public record ColumnCiphers(
   public <T> ValueCipher<T> cipher(
       String name, Type type, List<Context> contexts, Conventions conventions, Plaintext declared) {
     FieldCodec<T> codec = FieldCodec.of(type);
+    if (codec.storesIgnored()) {
+      inexact.reportIgnored(name, type);
+    }
     PlaintextReader<T> reader = new PlaintextReader<>(codec, conventions);
     return with(
         new ValueCipher<>(
             name,
             codec,
+            new Padding(codec.longestConstant()),
             contexts,
             reader,
             /* plaintextReads= */ null,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasNanosecondDurations whether a duration that is a number counts nanoseconds
  * @param hasOrdinals whether an enum constant that is a number is its position
  * @param written which of the forms that are read the application writes; null if that is unknown
+ * @param json the framework's mapper for the attribute; null if it has none
  */
 public record Conventions(
     boolean isApplication,
@@ -28,7 +29,8 @@ public record Conventions(
     boolean keepsOffsets,
     boolean hasNanosecondDurations,
     boolean hasOrdinals,
-    @Nullable Written written) {
+    @Nullable Written written,
+    @Nullable JsonColumn json) {
 
   /**
    * How the application would write plaintext without Latchkey.
@@ -76,7 +78,8 @@ public record Conventions(
         /* keepsOffsets= */ true,
         /* hasNanosecondDurations= */ false,
         /* hasOrdinals= */ true,
-        written);
+        written,
+        /* json= */ null);
   }
 
   /** Returns the conventions of an application that maps the column with Hibernate. */
@@ -96,7 +99,23 @@ public record Conventions(
         keepsOffsets,
         /* hasNanosecondDurations= */ true,
         written.hasOrdinals(),
-        written);
+        written,
+        /* json= */ null);
+  }
+
+  /** Returns these conventions with the framework's mapper for JSON. */
+  public Conventions with(@Nullable JsonColumn mapper) {
+    return new Conventions(
+        isApplication,
+        timestamps,
+        instants,
+        offsetTimes,
+        hasUtcTimes,
+        keepsOffsets,
+        hasNanosecondDurations,
+        hasOrdinals,
+        written,
+        mapper);
   }
 
   public Written requireWritten() {

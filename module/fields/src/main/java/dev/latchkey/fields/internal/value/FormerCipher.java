@@ -268,7 +268,9 @@ public final class FormerCipher {
   }
 
   private static <T> String text(T value, FieldCodec<T> codec) {
-    return value instanceof byte[] ? "" : new String(codec.writeFaithfully(value), UTF_8);
+    return value instanceof byte[]
+        ? ""
+        : new String(codec.dropping().writeFaithfully(value), UTF_8);
   }
 
   /** Returns the text to store for a value, which is proven to read back. */

@@ -35,11 +35,26 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   static final int MAX_DIGITS = 10_000;
 
   /**
-   * The bytes to encrypt. Text, bytes and JSON remain as they are, so that nothing is lost that
-   * this version of their class does not know.
+   * The bytes to encrypt. Text and bytes remain as they are, and so does JSON if it can, so that
+   * nothing is lost that this version of their class does not know.
    */
-  @SuppressWarnings("unchecked") // the value is of the codec's type
   byte[] convert(byte[] stored) {
+    byte[] converted = unlessJson(stored);
+    return converted != null ? converted : json().convert(stored);
+  }
+
+  /** Reads the value, as {@link PlaintextJson#read} does for JSON. */
+  T read(byte[] stored, Runnable ifUnknownNames) {
+    byte[] converted = unlessJson(stored);
+    return converted != null ? codec.read(converted) : json().read(stored, ifUnknownNames);
+  }
+
+  PlaintextJson<T> json() {
+    return new PlaintextJson<>(codec, conventions.json());
+  }
+
+  @SuppressWarnings("unchecked") // the value is of the codec's type
+  private byte @Nullable [] unlessJson(byte[] stored) {
     Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(codec.type().getRawClass());
     PlaintextType kind = PlaintextType.of(type);
     if (kind == PlaintextType.BYTES) {
@@ -57,11 +72,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
     if (value == null && !codec.isJson(text)) {
       value = codec.readUnquoted(text);
     }
-    if (value != null) {
-      return codec.writeFaithfully((T) value);
-    }
-    var _ = codec.read(stored); // fails if it is not of this type
-    return stored;
+    return value == null ? null : codec.writeFaithfully((T) value);
   }
 
   static String text(byte[] stored) {

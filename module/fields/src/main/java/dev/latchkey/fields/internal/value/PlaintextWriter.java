@@ -29,9 +29,9 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
   private static final int UUID_BYTES = 16;
 
   /**
-   * Converts a serialized value to the plaintext that the column stores. Text, bytes and JSON
-   * remain as they are, so that nothing is lost that this version of their class does not know.
-   * Only ignored fields are left out, which may be secrets that the column has never had.
+   * Converts a serialized value to the plaintext that the column stores. Text and bytes remain as
+   * they are, and so does JSON unless the framework has a mapper for it. Only ignored fields are
+   * left out, which may be secrets that the column has never had.
    *
    * @throws UnfaithfulValueException if the form of the plaintext is not known
    */
@@ -51,6 +51,10 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
       byte[] stored = text.getBytes(UTF_8);
       var _ = reader.convert(stored); // fails if it could not be read again
       return stored;
+    }
+    byte[] json = reader.json().write(value, serialized);
+    if (json != null) {
+      return json;
     }
     // Hibernate writes a locale as de_DE, and Jackson as de-DE
     return Stream.concat(

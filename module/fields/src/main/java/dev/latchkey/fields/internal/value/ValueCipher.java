@@ -11,7 +11,6 @@ import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -30,6 +29,7 @@ import tools.jackson.core.JacksonException;
 public record ValueCipher<T>(
     String name,
     FieldCodec<T> codec,
+    Padding padding,
     List<Context> contexts,
     PlaintextReader<T> plaintext,
     @Nullable LongAdder plaintextReads,
@@ -40,12 +40,21 @@ public record ValueCipher<T>(
 
   public ValueCipher<T> in(List<Context> others) {
     return new ValueCipher<>(
-        name, codec, others, plaintext, plaintextReads, writesPlaintext, isUse, inexact, former);
+        name,
+        codec,
+        padding,
+        others,
+        plaintext,
+        plaintextReads,
+        writesPlaintext,
+        isUse,
+        inexact,
+        former);
   }
 
   ValueCipher<T> with(@Nullable LongAdder reads, boolean writes) {
     return new ValueCipher<>(
-        name, codec, contexts, plaintext, reads, writes, isUse, inexact, former);
+        name, codec, padding, contexts, plaintext, reads, writes, isUse, inexact, former);
   }
 
   /** Returns this cipher with another plain form; null for the text of the value itself. */
@@ -53,6 +62,7 @@ public record ValueCipher<T>(
     return new ValueCipher<>(
         name,
         codec,
+        padding,
         contexts,
         plaintext,
         plaintextReads,
@@ -67,6 +77,7 @@ public record ValueCipher<T>(
     return new ValueCipher<>(
         name,
         codec,
+        padding,
         contexts,
         plaintext,
         plaintextReads,
@@ -105,23 +116,28 @@ public record ValueCipher<T>(
   }
 
   public byte[] toBytes(T value) {
+    byte[] bytes = serialize(value);
     return writesPlaintext
-        ? asPlaintext(serialize(value), StoredForm.BYTES)
-        : encrypt(serialize(value));
+        ? asPlaintext(() -> value, bytes, StoredForm.BYTES)
+        : encrypt(padded(bytes));
   }
 
   public String toText(T value) {
     byte[] bytes = serialize(value);
     return writesPlaintext
-        ? new String(asPlaintext(bytes, StoredForm.TEXT), UTF_8)
-        : StoredForm.text(encrypt(bytes));
+        ? new String(asPlaintext(() -> value, bytes, StoredForm.TEXT), UTF_8)
+        : StoredForm.text(encrypt(padded(bytes)));
+  }
+
+  private byte[] padded(byte[] bytes) {
+    return padding.addTo(bytes, this::overhead);
   }
 
   /**
    * Checks that bytes can be stored as plaintext. Plaintext that would be read as a ciphertext is
    * lost, or reveals the value of another row.
    */
-  private byte[] asPlaintext(byte[] bytes, StoredForm form) {
+  private byte[] asPlaintext(Supplier<T> value, byte[] bytes, StoredForm form) {
     if (former != null) { // where the keys are substitutes, the converter's key may be one too
       ColumnKeys keys = contexts.getFirst().keys();
       keys.registry().requireUsable(keys.keyset());
@@ -131,15 +147,14 @@ public record ValueCipher<T>(
       stored =
           former == null
               ? parse(() -> new PlaintextWriter<>(plaintext).convert(bytes, form))
-              : former.write(parse(() -> codec.read(bytes)), codec).getBytes(UTF_8);
+              : former.write(value.get(), codec).getBytes(UTF_8);
       if (form == StoredForm.TEXT) {
         var _ = PlaintextReader.text(stored); // fails for bytes that are not text
       }
     } catch (FormerCipher.Failure ex) {
       throw new IllegalStateException("Cannot write %s: %s".formatted(name, ex.getMessage()));
     } catch (UnfaithfulValueException ex) {
-      throw new IllegalStateException(
-          "Cannot write %s as plaintext: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+      throw unwritable(ex);
     }
     if (!isPlaintext(stored, form)) {
       throw new IllegalStateException(
@@ -150,12 +165,17 @@ public record ValueCipher<T>(
     return stored;
   }
 
+  private IllegalStateException unwritable(UnfaithfulValueException ex) {
+    return new IllegalStateException(
+        "Cannot write %s as plaintext: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+  }
+
   /** Returns the size of a value in its column. */
   public long size(T value, StoredForm form) {
     if (writesPlaintext) {
       return form == StoredForm.TEXT ? toText(value).codePoints().count() : toBytes(value).length;
     }
-    long bytes = value instanceof byte[] array ? array.length : serialize(value).length;
+    long bytes = value instanceof byte[] array ? array.length : padded(serialize(value)).length;
     return form.size(bytes + overhead());
   }
 
@@ -164,15 +184,24 @@ public record ValueCipher<T>(
     return contexts.get(0).keys().overhead();
   }
 
+  /**
+   * Returns the codec that shows whether a value has changed. A plain column drops ignored fields,
+   * but a converter may store them.
+   */
+  public FieldCodec<T> comparing() {
+    return writesPlaintext && former == null ? codec.dropping() : codec;
+  }
+
   /** A value as it would be read back; null if it would be refused. */
   public @Nullable T copy(T value) {
-    return codec.copy(value, path -> inexact.report(name, path));
+    return comparing().copy(value, path -> inexact.report(name, path));
   }
 
   private byte[] serialize(T value) {
     requireNonNull(value, "value"); // else it is read as the text "null"
     try {
-      return codec.writeFaithfully(value, path -> inexact.report(name, path));
+      return (writesPlaintext ? codec.dropping() : codec)
+          .writeFaithfully(value, path -> inexact.report(name, path));
     } catch (UnfaithfulValueException ex) {
       throw new IllegalArgumentException(
           "Cannot encrypt %s: %s. %s".formatted(name, ex.getMessage(), ex.action()));
@@ -217,15 +246,22 @@ public record ValueCipher<T>(
       byte[] bytes = openToRead(ciphertext(stored, form)).bytes;
       return parse(() -> codec.read(bytes));
     }
-    if (former != null && plaintextReads != null && isUse) {
-      plaintextReads.increment();
-      return throughConverter(() -> former.read(new String(stored, UTF_8), codec));
+    LongAdder reads = requireAccepted(form);
+    if (former != null && isUse) {
+      reads.increment();
+      return faithfully(() -> former.read(new String(stored, UTF_8), codec));
     }
-    byte[] bytes = convert(stored, form, codec::writeFaithfully);
+    if (former != null) {
+      byte[] bytes = convert(stored, form, codec.dropping());
+      return parse(() -> codec.read(bytes));
+    }
+    T value =
+        faithfully(
+            () -> parse(() -> plaintext.read(stored, () -> inexact.reportUnknownNames(name))));
     if (isUse) {
-      requireNonNull(plaintextReads).increment();
+      reads.increment();
     }
-    return parse(() -> codec.read(bytes));
+    return value;
   }
 
   /**
@@ -235,9 +271,7 @@ public record ValueCipher<T>(
    */
   Supplier<byte[]> reencryption(byte[] stored, StoredForm form) {
     if (isPlaintext(stored, form)) {
-      return writesPlaintext
-          ? () -> stored
-          : replacement(convert(stored, form, codec::writeCompletely), form);
+      return writesPlaintext ? () -> stored : replacement(convert(stored, form, codec), form);
     }
     byte[] ciphertext = ciphertext(stored, form);
     Opened opened = open(ciphertext);
@@ -252,14 +286,31 @@ public record ValueCipher<T>(
    * stored} itself if it is plaintext.
    */
   byte[] decrypt(byte[] stored, StoredForm form) {
-    return isPlaintext(stored, form)
-        ? stored
-        : asPlaintext(open(ciphertext(stored, form)).bytes, form);
+    if (isPlaintext(stored, form)) {
+      return stored;
+    }
+    byte[] bytes = open(ciphertext(stored, form)).bytes;
+    Supplier<T> value = () -> parse(() -> codec.read(bytes));
+    byte[] written = asPlaintext(value, bytes, form);
+    if (PlaintextType.of(codec.type().getRawClass()) == PlaintextType.OTHER
+        && PlaintextJson.hasNames(bytes)) {
+      try { // nothing else will remain of the value
+        codec.requireKept(
+            value.get(),
+            former == null
+                ? parse(() -> plaintext.read(written, () -> {}))
+                : faithfully(() -> former.read(new String(written, UTF_8), codec)));
+      } catch (UnfaithfulValueException ex) {
+        throw unwritable(ex);
+      }
+    }
+    return written;
   }
 
   /** Nothing else will remain of the value, so its replacement is opened and compared. */
-  private Supplier<byte[]> replacement(byte[] bytes, StoredForm form) {
+  private Supplier<byte[]> replacement(byte[] serialized, StoredForm form) {
     return () -> {
+      byte[] bytes = padded(serialized);
       byte[] replacement = form.encode(encrypt(bytes));
       if (!Arrays.equals(open(ciphertext(replacement, form)).bytes, bytes)) {
         throw new IllegalStateException("The ciphertext of %s does not read back".formatted(name));
@@ -410,7 +461,8 @@ public record ValueCipher<T>(
     return context.keys().ids().keyId(ciphertext).isPresent() || !namesKey(ciphertext);
   }
 
-  private byte[] convert(byte[] stored, StoredForm form, Function<T, byte[]> writer) {
+  /** Returns the counter of plaintext reads, or fails if the column refuses plaintext. */
+  private LongAdder requireAccepted(StoredForm form) {
     if (plaintextReads == null) {
       String message =
           former != null
@@ -423,22 +475,27 @@ public record ValueCipher<T>(
           ? new IllegalArgumentException(message)
           : new IllegalStateException(message);
     }
-    try {
-      return former == null
-          ? parse(() -> plaintext.convert(stored))
-          : writer.apply(
-              throughConverter(() -> former.readChecked(new String(stored, UTF_8), codec)));
-    } catch (UnfaithfulValueException ex) {
-      throw new IllegalStateException(
-          "Cannot read the plaintext of %s: %s. %s".formatted(name, ex.getMessage(), ex.action()));
-    }
+    return plaintextReads;
   }
 
-  private T throughConverter(Supplier<T> reader) {
+  /** Returns the bytes to encrypt for plaintext. */
+  private byte[] convert(byte[] stored, StoredForm form, FieldCodec<T> writer) {
+    var _ = requireAccepted(form);
+    return faithfully(
+        () ->
+            former == null
+                ? parse(() -> plaintext.convert(stored))
+                : writer.writeFaithfully(former.readChecked(new String(stored, UTF_8), codec)));
+  }
+
+  private <R> R faithfully(Supplier<R> reader) {
     try {
       return reader.get();
     } catch (FormerCipher.Failure ex) {
       throw new IllegalStateException("Cannot read %s: %s".formatted(name, ex.getMessage()));
+    } catch (UnfaithfulValueException ex) {
+      throw new IllegalStateException(
+          "Cannot read the plaintext of %s: %s. %s".formatted(name, ex.getMessage(), ex.action()));
     }
   }
 

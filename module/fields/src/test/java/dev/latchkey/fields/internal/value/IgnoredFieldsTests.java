@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.value;
 import static dev.latchkey.fields.internal.value.StoredForm.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
@@ -23,6 +24,7 @@ import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.codec.FieldCodec;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.math.BigDecimal;
+import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -35,12 +37,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.annotation.JsonDeserialize;
@@ -237,16 +243,54 @@ class IgnoredFieldsTests {
   @MethodSource("hiding")
   void leavesTheFieldOutOfPlaintextAndOfTheIndex(Object value) {
     ValueCipher<Object> writing = column(value, Plaintext.WRITE);
-    byte[] ciphertext = column(value, Plaintext.REFUSE).toText(value).getBytes(UTF_8);
     JsonMapper twin = JsonMapper.shared();
 
-    assertThat(
-            List.of(
-                writing.toText(value).getBytes(UTF_8),
-                writing.decrypt(ciphertext, TEXT),
-                FieldCodec.toIndex(value)))
+    assertThat(List.of(writing.toText(value).getBytes(UTF_8), FieldCodec.toIndex(value)))
         .extracting(twin::readTree)
         .containsOnly(twin.readTree(twin.writeValueAsString(value)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiding")
+  void decryptsARowOnlyIfTheFieldIsClear(Object value) {
+    ValueCipher<Object> writing = column(value, Plaintext.WRITE);
+    ValueCipher<Object> encrypting = column(value, Plaintext.REFUSE);
+    String plain = writing.toText(value);
+    byte[] filled = encrypting.toText(value).getBytes(UTF_8);
+    byte[] cleared = encrypting.toText(writing.fromText(plain)).getBytes(UTF_8);
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> writing.decrypt(filled, TEXT))
+        .withMessageContainingAll("would be lost", "Remove the annotation", "clear the field")
+        .withMessageNotContaining(SECRET);
+    assertThat(writing.decrypt(cleared, TEXT)).asString(UTF_8).isEqualTo(plain);
+  }
+
+  record Shown(String user, String password) {}
+
+  @Test
+  void decryptsTheFieldOnceItsAnnotationIsRemoved() {
+    Login login = new Login("ann", SECRET);
+    byte[] ciphertext = column(login, Plaintext.REFUSE).toText(login).getBytes(UTF_8);
+
+    assertThat(column(new Shown("", ""), Plaintext.WRITE).decrypt(ciphertext, TEXT))
+        .asString(UTF_8)
+        .contains(SECRET);
+  }
+
+  @Test
+  void namesEachStoredFieldOnce(CapturedOutput log) {
+    ColumnCiphers ciphers = ColumnCiphers.of(keys.registry());
+    for (Class<?> type : List.of(Login.class, Account.class, Login.class, Order.class)) {
+      ciphers.cipher("account.login", type, List.of(), Conventions.JDBC, Plaintext.REFUSE);
+    }
+
+    assertThat(log.getAll())
+        .containsOnlyOnce("Login.password")
+        .containsOnlyOnce("Basic.password")
+        .containsOnlyOnce("Order.password")
+        .contains("declare it transient")
+        .doesNotContain("Order.lock", "Order.cache", "Line.");
   }
 
   @ParameterizedTest
@@ -283,7 +327,7 @@ class IgnoredFieldsTests {
 
   @Test
   void decryptsWhatTheClassDoesNotKnow() {
-    String json = "{\"user\":\"ann\",\"password\":\"hunter2\",\"limit\":7.50}";
+    String json = "{\"user\":\"ann\",\"password\":null,\"limit\":7.50}";
     byte[] ciphertext = column("", Plaintext.REFUSE).toText(json).getBytes(UTF_8);
 
     assertThat(column(new Login("", ""), Plaintext.WRITE).decrypt(ciphertext, TEXT))
@@ -311,6 +355,7 @@ class IgnoredFieldsTests {
     @JsonIgnore Order parent;
     @JsonIgnore Object owner;
     @JsonIgnore Line previous;
+    @JsonIgnore Line next;
   }
 
   @Test
@@ -327,6 +372,7 @@ class IgnoredFieldsTests {
       line.previous = i == 0 ? null : order.lines.get(0);
       order.lines.add(line);
     }
+    order.lines.getFirst().next = order.lines.getLast();
 
     assertThat(((Order) afterRun(order)).password).isEqualTo(SECRET);
     assertThat(column(order, Plaintext.REFUSE).toText(order)).startsWith("lk:");
@@ -348,26 +394,160 @@ class IgnoredFieldsTests {
 
   record WithUnreadable(String user, @JsonIgnore String password, @JsonIgnore Unreadable other) {}
 
+  static class Untyped {
+    public String user = "ann";
+    @JsonIgnore Object other;
+
+    static Untyped of(Object other) {
+      Untyped value = new Untyped();
+      value.other = other;
+      return value;
+    }
+  }
+
+  record Versioned(String user, @JsonIgnore Versioned other) {}
+
+  interface Credentials {}
+
+  record Password(String user, @JsonIgnore String other) implements Credentials {}
+
+  record Narrowed(@JsonDeserialize(as = Password.class) Credentials credentials) {}
+
+  static class Beside {
+    public String user = "ann";
+    @JsonIgnore String other = "";
+
+    @JsonAnySetter
+    void set(String name, Object value) {}
+  }
+
   static Stream<Object> unstorable() {
+    Beside beside = new Beside();
+    beside.other = SECRET;
     return Stream.of(
         new WithBits("ann", SECRET, BitSet.valueOf(new long[] {5})),
-        new WithUnreadable("ann", SECRET, new Unreadable(1, 2)));
+        new WithUnreadable("ann", SECRET, new Unreadable(1, 2)),
+        Untyped.of(SECRET),
+        Untyped.of(new byte[] {1}),
+        Untyped.of(new Login("bob", SECRET)),
+        Untyped.of(Map.of("lock", new ReentrantLock(), "password", SECRET)),
+        new Versioned("ann", new Versioned(SECRET, null)),
+        new Narrowed(new Password("ann", SECRET)),
+        beside);
   }
 
   @ParameterizedTest
   @MethodSource("unstorable")
-  void savesTheRestButFailsARunWhenAFieldCannotBeStored(Object value, CapturedOutput log) {
+  void refusesASaveAndARunThatWouldDropData(Object value) {
     ValueCipher<Object> column = column(value, Plaintext.REFUSE);
-    String field = value.getClass().getSimpleName() + ".other";
+    FieldCodec<Object> ignoring = column.codec().withoutIgnored();
 
-    assertThat(column.fromText(column.toText(value)))
-        .extracting("password", "other")
-        .containsExactly(SECRET, null);
-    assertThat(log.getAll()).containsOnlyOnce(field).doesNotContain(SECRET);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> column.toText(value))
+        .withMessageContainingAll(".other would be lost", "remove the annotation", "transient")
+        .withMessageNotContaining(SECRET);
     assertThatIllegalStateException()
         .isThrownBy(() -> afterRun(value))
-        .withMessageContainingAll(field + " would be lost", "transient")
-        .withMessageNotContaining(SECRET);
+        .withMessageContaining(".other would be lost");
+    assertThat(column.comparing().isSame(ignoring.copy(value), value))
+        .as("a change that is missed is not refused")
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @MethodSource("unstorable")
+  void dropsDataInTheModeWriteAsThePlainColumnDid(Object value) {
+    ValueCipher<Object> writing = column(value, Plaintext.WRITE);
+    JsonMapper twin = JsonMapper.shared();
+
+    assertThat(twin.readTree(writing.toText(value))).isEqualTo(twin.valueToTree(value));
+    assertThat(writing.comparing().isSame(writing.copy(value), value)).isTrue();
+  }
+
+  @Test
+  void passesDataThatItCannotStoreToAConverter() {
+    FormerCipher keeping =
+        new FormerCipher("Old", it -> (String) ((Untyped) it).other, Untyped::of);
+    Untyped value = Untyped.of(SECRET);
+
+    assertThat(column(value, Plaintext.WRITE).withFormer(keeping).toText(value)).isEqualTo(SECRET);
+  }
+
+  record Service(String url, Lock lock) {}
+
+  record Parent(String name, List<Object> children) {}
+
+  static Stream<UnaryOperator<Object>> withoutData() {
+    return Stream.of(
+        _ -> new ReentrantLock(),
+        _ -> new Object(),
+        _ -> LoggerFactory.getLogger("shop"),
+        _ -> LogFactory.getLog("shop"),
+        _ -> java.util.logging.Logger.getLogger("shop"),
+        _ -> JsonMapper.shared(),
+        _ -> Clock.systemUTC(),
+        _ -> new Service("https://example.com", new ReentrantLock()),
+        _ -> Map.of("ann", new ReentrantLock()),
+        _ -> new ArrayList<>(),
+        owner -> (Supplier<Object>) () -> owner,
+        owner -> owner,
+        List::of,
+        owner -> new Parent("name", List.of(new Login("bob", ""), owner)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("withoutData")
+  void dropsAnythingElseWithoutAWordOrAChange(UnaryOperator<Object> filling, CapturedOutput log) {
+    Untyped value = new Untyped();
+    ValueCipher<Object> column = column(value, Plaintext.REFUSE);
+    Object snapshot = column.copy(value);
+    value.other = filling.apply(value);
+
+    assertThat(column.fromText(column.toText(value)))
+        .usingRecursiveComparison()
+        .isEqualTo(snapshot);
+    assertThat(afterRun(value)).usingRecursiveComparison().isEqualTo(snapshot);
+    assertThat(column.comparing().isSame(snapshot, value)).isTrue();
+    assertThat(log.getAll()).doesNotContain("account.login");
+  }
+
+  static class WriteOnly {
+    public String user = "ann";
+
+    @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+    String password = "";
+  }
+
+  static class AsAdvised {
+    public String user = "ann";
+    private String password;
+
+    @JsonIgnore
+    public String getPassword() {
+      return password;
+    }
+
+    @JsonProperty
+    public void setPassword(String password) {
+      this.password = password;
+    }
+  }
+
+  @Test
+  void advisesAnnotationsForAWriteOnlyFieldThatStillBindARequest() {
+    JsonMapper web = JsonMapper.shared();
+    String request = "{\"user\":\"bob\",\"password\":\"hunter2\"}";
+    WriteOnly refused = web.readValue(request, WriteOnly.class);
+    AsAdvised advised = web.readValue(request, AsAdvised.class);
+    ValueCipher<Object> column = column(advised, Plaintext.REFUSE);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> column(refused, Plaintext.REFUSE).toText(refused))
+        .withMessageContaining("@JsonIgnore on its getter and @JsonProperty on its setter")
+        .withMessageNotContaining("transient");
+    AsAdvised read = (AsAdvised) column.fromText(column.toText(advised));
+    assertThat(read.getPassword()).isEqualTo(SECRET);
+    assertThat(web.writeValueAsString(read)).isEqualTo("{\"user\":\"bob\"}");
   }
 
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
@@ -390,12 +570,12 @@ class IgnoredFieldsTests {
 
   @Test
   void doesNotTurnTheFieldIntoAnEntryOfAMap() {
-    assertThat(FieldCodec.of(Map.class).writeFaithfully(Map.of("a", new Login("ann", SECRET))))
+    assertThat(FieldCodec.of(Map.class).write(Map.of("a", new Login("ann", SECRET))))
         .asString(UTF_8)
         .doesNotContain(SECRET);
     Extensible extensible = new Extensible();
     extensible.password = SECRET;
-    assertThat(FieldCodec.of(Extensible.class).writeFaithfully(extensible))
+    assertThat(FieldCodec.of(Extensible.class).write(extensible))
         .as("an instance that ignores the field would pass it to the setter")
         .asString(UTF_8)
         .isEqualTo("{\"a\":1}");
@@ -429,9 +609,7 @@ class IgnoredFieldsTests {
     generated.setAdditionalProperty("a", 1);
     generated.password = SECRET;
 
-    assertThat(
-            FieldCodec.of(Mixed.class)
-                .writeFaithfully(new Mixed(generated, new Login("bob", "kept"))))
+    assertThat(FieldCodec.of(Mixed.class).write(new Mixed(generated, new Login("bob", "kept"))))
         .asString(UTF_8)
         .isEqualTo(
             "{\"generated\":{\"user\":\"ann\",\"a\":1},"
@@ -458,7 +636,7 @@ class IgnoredFieldsTests {
 
     assertThat(
             FieldCodec.of(CachedRecord.class)
-                .writeCompletely(new CachedRecord(SECRET, "derived", cached)))
+                .writeFaithfully(new CachedRecord(SECRET, "derived", cached)))
         .asString(UTF_8)
         .contains(SECRET)
         .doesNotContain("cache\"", "derived");
@@ -545,7 +723,7 @@ class IgnoredFieldsTests {
 
     assertThat(
             List.of(
-                codec.read(codec.writeCompletely(value)),
+                codec.read(codec.writeFaithfully(value)),
                 codec.read(ignoring.write(value)),
                 ignoring.read(codec.write(value))))
         .allSatisfy(read -> assertThat(read).usingRecursiveComparison().isEqualTo(value));
@@ -565,6 +743,9 @@ class IgnoredFieldsTests {
     byte[] ciphertext = column(login, Plaintext.REFUSE).toText(login).getBytes(UTF_8);
 
     assertThat(writing.withFormer(dropping).toText(login)).isEqualTo("{\"user\":\"ann\"}");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> writing.withFormer(dropping).decrypt(ciphertext, TEXT))
+        .withMessageContaining("Login.password has a value that would be lost");
     assertThat(writing.withFormer(keeping).toText(login)).isEqualTo(SECRET);
     assertThat(writing.withFormer(keeping).decrypt(ciphertext, TEXT))
         .asString(UTF_8)

@@ -47,7 +47,8 @@ class PlaintextReaderTests {
           /* keepsOffsets= */ false,
           /* hasNanosecondDurations= */ true,
           /* hasOrdinals= */ false,
-          /* written= */ null);
+          /* written= */ null,
+          /* json= */ null);
   private static final Conventions TOOL = Conventions.ofTool(null);
 
   static Stream<Arguments> certain() {

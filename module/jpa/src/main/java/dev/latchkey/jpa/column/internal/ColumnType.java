@@ -15,8 +15,9 @@ import org.hibernate.type.descriptor.jdbc.JdbcType;
  *
  * @param code one of {@link SqlTypes}
  * @param wasLargeObject whether its column had only the number of a large object
+ * @param wasJson whether Hibernate's JSON mapper wrote its column
  */
-public record ColumnType(int code, boolean wasLargeObject) {
+public record ColumnType(int code, boolean wasLargeObject, boolean wasJson) {
 
   public static ColumnType of(MemberDetails member, Type type, Dialect dialect) {
     JdbcTypeCode annotation = member.getDirectAnnotationUsage(JdbcTypeCode.class);
@@ -27,14 +28,16 @@ public record ColumnType(int code, boolean wasLargeObject) {
         SqlTypes.isCharacterType(named) || SqlTypes.isBinaryType(named) || isLarge(named);
     // the number of a large object would hide its key from a count
     if (isTextOrBytes && !(isLob && isNumbered)) {
-      return new ColumnType(named, false);
+      return new ColumnType(named, false, false);
     }
     isLob |= member.hasDirectAnnotationUsage(Lob.class);
     boolean isLarge = isLob || SqlTypes.isJsonType(named);
     int bytes = isLarge ? SqlTypes.LONG32VARBINARY : SqlTypes.VARBINARY;
     int text = isLarge ? SqlTypes.LONG32VARCHAR : SqlTypes.VARCHAR;
     return new ColumnType(
-        type == byte[].class || named == SqlTypes.BLOB ? bytes : text, isLob && isNumbered);
+        type == byte[].class || named == SqlTypes.BLOB ? bytes : text,
+        isLob && isNumbered,
+        named == SqlTypes.JSON);
   }
 
   public StoredForm form() {

@@ -1,0 +1,114 @@
+package dev.latchkey.jpa.column;
+
+import static dev.latchkey.jpa.Application.refusal;
+import static dev.latchkey.jpa.Application.run;
+import static dev.latchkey.jpa.Application.version;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.fields.FieldCipher;
+import dev.latchkey.fields.FieldCiphers;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.jpa.Database;
+import dev.latchkey.jpa.Database.Schema;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.nio.file.Path;
+import java.util.List;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A dump shows one length for all values of a boolean or an enum. */
+@Tag("slow")
+class PaddingTests {
+
+  enum Diagnosis {
+    FLU,
+    ASTHMA,
+    NOT_YET_KNOWN_TO_ANY_DOCTOR
+  }
+
+  @Entity(name = "patient")
+  static class Patient {
+    @Id long id;
+
+    @Encrypted("customers")
+    @JdbcTypeCode(SqlTypes.VARBINARY)
+    boolean pregnant;
+
+    @Encrypted(value = "customers", bindTo = "id")
+    Diagnosis diagnosis;
+
+    boolean twinPregnant;
+    Diagnosis twinDiagnosis;
+
+    static Patient of(long id, boolean pregnant, Diagnosis diagnosis) {
+      Patient patient = new Patient();
+      patient.id = id;
+      patient.pregnant = pregnant;
+      patient.twinPregnant = pregnant;
+      patient.diagnosis = diagnosis;
+      patient.twinDiagnosis = diagnosis;
+      return patient;
+    }
+  }
+
+  @TempDir Path keys;
+
+  /** The smaller column has no room for the longest constant. */
+  @ParameterizedTest
+  @ValueSource(ints = {255, 60})
+  void padsSavesAndRunsAsFarAsTheColumnAllows(int room) {
+    Schema schema =
+        Database.H2
+            .create()
+            .execute(
+                ("create table patient (id bigint primary key, pregnant varbinary(38), diagnosis"
+                        + " varchar(%s), twin_pregnant boolean, twin_diagnosis smallint)")
+                    .formatted(room));
+
+    run(
+        version(schema, keys, Patient.class),
+        application -> {
+          FieldCipher cipher = application.context().getBean(FieldCiphers.class).of("customers");
+          schema
+              .jdbc()
+              .sql("insert into patient values (0, ?, ?, true, 0)")
+              .params(
+                  cipher.column("patient", "pregnant", String.class).toBytes("true"),
+                  cipher.column("patient", "diagnosis", String.class).boundTo(0L).toText("\"FLU\""))
+              .update();
+          assertThat(lengths(schema)).containsExactly("37 55");
+
+          application.rotate("customers");
+          assertThat(application.reencrypt("customers").failed()).isZero();
+          application.save(Patient.of(1, true, Diagnosis.FLU));
+          application.save(Patient.of(2, false, Diagnosis.ASTHMA));
+          Patient longest = Patient.of(3, false, Diagnosis.NOT_YET_KNOWN_TO_ANY_DOCTOR);
+          if (room == 255) {
+            application.save(longest);
+          } else {
+            assertThat(refusal(() -> application.save(longest)))
+                .hasMessageContaining("87 characters");
+          }
+
+          assertThat(lengths(schema)).containsExactly(room == 255 ? "38 87" : "38 59");
+          for (long id = 0; id < 3; id++) {
+            Patient read = application.find(Patient.class, id);
+            assertThat(read.pregnant).isEqualTo(read.twinPregnant);
+            assertThat(read.diagnosis).isEqualTo(read.twinDiagnosis);
+          }
+        });
+  }
+
+  private static List<String> lengths(Schema schema) {
+    return schema
+        .jdbc()
+        .sql("select distinct octet_length(pregnant) || ' ' || length(diagnosis) from patient")
+        .query(String.class)
+        .list();
+  }
+}
