@@ -228,6 +228,25 @@ public final class Club {
     void eraseBoth();
   }
 
+  /** Latchkey refuses none of these methods. */
+  public interface Roster extends JpaRepository<Member, Long>, RosterSearch {
+    List<Member> findByEmail(String email);
+
+    @NativeQuery("select count(*) from club_member where email <> ''")
+    long reachable();
+  }
+
+  public interface RosterSearch {
+    List<Member> findByEmailContaining(String part);
+  }
+
+  public static class RosterSearchImpl implements RosterSearch {
+    @Override
+    public List<Member> findByEmailContaining(String part) {
+      return List.of();
+    }
+  }
+
   public interface Visits extends JpaRepository<Visit, Long> {
     List<Visit> findByMemberEmail(String email);
 

@@ -32,6 +32,12 @@ final class EncryptedProperties {
     this.ciphers = ciphers;
   }
 
+  /** Returns whether SQL may insert plaintext. */
+  boolean acceptsSeeds() {
+    ColumnCiphers available = ciphers.get();
+    return available != null && available.plaintext().acceptsAll();
+  }
+
   /** The encrypted attributes in the rows of an entity, and in rows that are joined with them. */
   Map<AggregatePath, DeclaredEncryption> inRow(AggregatePath entity) {
     return rows.computeIfAbsent(entity, path -> find(path, next -> !next.isMultiValued()));

@@ -1,42 +1,51 @@
 package dev.latchkey.datajdbc;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
-import dev.latchkey.fields.internal.mapping.MethodUses;
+import dev.latchkey.fields.internal.mapping.NativeSql;
 import dev.latchkey.fields.internal.mapping.SqlGuard;
 import dev.latchkey.sql.internal.catalog.SqlName;
-import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.data.jdbc.repository.query.Query;
+import org.springframework.data.jdbc.repository.query.StringBasedJdbcQuery;
 import org.springframework.data.jdbc.repository.support.JdbcRepositoryFactoryBean;
 import org.springframework.data.relational.core.mapping.AggregatePath;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
-import org.springframework.data.relational.core.mapping.RelationalPersistentEntity;
 import org.springframework.data.relational.core.sql.IdentifierProcessing;
-import org.springframework.data.repository.core.RepositoryInformation;
+import org.springframework.data.repository.core.support.AbstractRepositoryMetadata;
+import org.springframework.data.repository.core.support.QueryCreationListener;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.util.function.ThrowingFunction;
 
 /**
- * Lets {@link SqlGuard} judge each call of a method with a {@link Query}, and logs the methods
- * whose SQL uses an encrypted column. Such SQL is the documented way to work with a {@code
- * FieldCipher}, so it is not a problem of the application.
+ * Lets {@link SqlGuard} check each call of a method with SQL, from a {@code @Query} or a named
+ * query, and logs the methods whose SQL uses an encrypted column. Such SQL is the documented way to
+ * work with a {@code FieldCipher}, so it is not a problem of the application.
  */
 final class SqlMethods implements BeanPostProcessor, SmartInitializingSingleton {
 
   private static final Logger logger = LoggerFactory.getLogger(SqlMethods.class);
 
-  private static final Pattern TABLE_NAME = Pattern.compile("#\\{#(qualifiedT|t)ableName}");
-
   private final QueryNames names;
-  private final List<RepositoryInformation> repositories = new CopyOnWriteArrayList<>();
+  private final List<Declared> methods = new CopyOnWriteArrayList<>();
+
+  private record Declared(String name, String sql, Class<?> result, Class<?> entity) {}
 
   SqlMethods(QueryNames names) {
     this.names = names;
@@ -46,81 +55,90 @@ final class SqlMethods implements BeanPostProcessor, SmartInitializingSingleton 
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof JdbcRepositoryFactoryBean<?, ?, ?> factory) {
       factory.addRepositoryFactoryCustomizer(
-          each ->
-              each.addRepositoryProxyPostProcessor(
-                  (proxy, repository) -> {
-                    repositories.add(repository);
-                    SqlGuard.addTo(
-                        proxy,
-                        repository,
-                        method -> sql(method, repository),
-                        () -> columnsBeside(repository));
-                  }));
+          each -> each.addQueryCreationListener(new Guarding(factory.getObjectType())));
     }
     return bean;
   }
 
-  @Override
-  public void afterSingletonsInstantiated() {
-    for (RepositoryInformation repository : repositories) {
-      List<Method> methods =
-          repository.getQueryMethods().stream()
-              .filter(it -> !sql(it, repository).isEmpty())
-              .toList();
-      if (!methods.isEmpty()) {
-        List<SqlGuard.Column> columns = columnsBeside(repository);
-        methods.forEach(each -> log(each, repository, columns));
-      }
+  /** Only the private template of a query sees the SQL and the values that Spring Data sends. */
+  private final class Guarding implements QueryCreationListener<StringBasedJdbcQuery> {
+
+    private final Class<?> repository;
+    private final Class<?> entity;
+    private final SqlGuard guard;
+
+    Guarding(Class<?> repository) {
+      Class<?> domain = AbstractRepositoryMetadata.getMetadata(repository).getDomainType();
+      this.repository = repository;
+      this.entity = domain;
+      this.guard = new SqlGuard(() -> columnsBeside(domain), names.properties()::acceptsSeeds);
+    }
+
+    @Override
+    public void onCreation(StringBasedJdbcQuery query) {
+      DirectFieldAccessor fields = new DirectFieldAccessor(query);
+      String name = repository.getSimpleName() + "." + query.getQueryMethod().getName();
+      String declared = (String) requireNonNull(fields.getPropertyValue("query"));
+      methods.add(
+          new Declared(name, declared, query.getQueryMethod().getReturnedObjectType(), entity));
+      var template =
+          (NamedParameterJdbcOperations) requireNonNull(fields.getPropertyValue("operations"));
+      String subject = "the SQL of " + name;
+      MethodBeforeAdvice check =
+          (_, arguments, _) -> {
+            if (arguments.length > 1
+                && arguments[0] instanceof String sql
+                && arguments[1] instanceof SqlParameterSource values) {
+              guard.check(sql, subject, new Call(template, values));
+            }
+          };
+      ProxyFactory proxy = new ProxyFactory(template);
+      proxy.addAdvice(check);
+      fields.setPropertyValue("operations", proxy.getProxy());
+    }
+  }
+
+  private record Call(NamedParameterJdbcOperations template, SqlParameterSource values)
+      implements SqlGuard.Call {
+
+    @Override
+    public @Nullable Object valueOf(String name, int position) {
+      return values.hasValue(name) ? values.getValue(name) : null;
+    }
+
+    @Override
+    public <T> T ask(ThrowingFunction<Connection, T> question) {
+      return requireNonNull(
+          template.getJdbcOperations().execute((ConnectionCallback<T>) question::apply));
     }
   }
 
   /** A result that is not an object certainly has the ciphertext. */
-  private void log(Method method, RepositoryInformation repository, List<SqlGuard.Column> columns) {
-    Class<?> result = repository.getReturnedDomainClass(method);
-    for (SqlGuard.Column column : columns) {
-      MethodUses.describe(
-              sql(method, repository).get(0), column, name -> BeanUtils.isSimpleProperty(result))
-          .forEach(
-              use ->
-                  logger.warn(
-                      "The repository method {}.{} {}. If the SQL is meant for ciphertexts, add the comment {} to it",
-                      repository.getRepositoryInterface().getSimpleName(),
-                      method.getName(),
-                      use,
-                      MethodUses.DELIBERATE));
+  @Override
+  public void afterSingletonsInstantiated() {
+    Map<Class<?>, List<SqlGuard.Column>> columns = new HashMap<>();
+    for (Declared method : methods) {
+      NativeSql sql = NativeSql.of(method.sql);
+      for (SqlGuard.Column column : columns.computeIfAbsent(method.entity, this::columnsBeside)) {
+        column
+            .useIn(sql, _ -> BeanUtils.isSimpleProperty(method.result))
+            .ifPresent(
+                use ->
+                    logger.warn(
+                        "The repository method {} {}. If the SQL is meant for ciphertexts, add the comment {} to it",
+                        method.name,
+                        use.of(column.declared().attribute()),
+                        NativeSql.DELIBERATE));
+      }
     }
-  }
-
-  private List<String> sql(Method method, RepositoryInformation repository) {
-    Query query = AnnotatedElementUtils.findMergedAnnotation(method, Query.class);
-    if (query == null || query.value().isEmpty()) {
-      return List.of();
-    }
-    Class<?> type = repository.getDomainType();
-    return List.of(
-        TABLE_NAME
-            .matcher(query.value())
-            .replaceAll(
-                it ->
-                    Matcher.quoteReplacement(
-                        names
-                            .contexts()
-                            .of(type)
-                            .map(context -> tableOf(context.getRequiredPersistentEntity(type)))
-                            .orElse(it.group()))));
-  }
-
-  private static String tableOf(RelationalPersistentEntity<?> entity) {
-    return entity.getQualifiedTableName().toSql(IdentifierProcessing.ANSI);
   }
 
   /** Returns the encrypted columns of all aggregates, since SQL can use any table. */
-  private List<SqlGuard.Column> columnsBeside(RepositoryInformation repository) {
+  private List<SqlGuard.Column> columnsBeside(Class<?> entity) {
     List<SqlGuard.Column> columns = new ArrayList<>();
-    for (RelationalMappingContext context :
-        names.contexts().of(repository.getDomainType()).stream().toList()) {
+    for (RelationalMappingContext context : names.contexts().of(entity).stream().toList()) {
       context.getPersistentEntities().stream()
-          .filter(it -> it.hasIdProperty() || it.getType() == repository.getDomainType())
+          .filter(it -> it.hasIdProperty() || it.getType() == entity)
           .forEach(
               root ->
                   names
@@ -134,7 +152,11 @@ final class SqlMethods implements BeanPostProcessor, SmartInitializingSingleton 
   private static SqlGuard.Column column(AggregatePath path, DeclaredEncryption declared) {
     return new SqlGuard.Column(
         declared,
-        SqlName.of(tableOf(EncryptedProperties.row(path).getRequiredLeafEntity())),
+        SqlName.of(
+            EncryptedProperties.row(path)
+                .getRequiredLeafEntity()
+                .getQualifiedTableName()
+                .toSql(IdentifierProcessing.ANSI)),
         path.getColumnInfo().name().getReference(),
         null);
   }

@@ -80,6 +80,19 @@ class SqlMethodsTests {
     @Query("delete from supplier where iban in (:ibans)")
     int erase(String... ibans);
 
+    @Modifying
+    int eraseNamed(String iban);
+
+    @Modifying
+    @Query("insert into supplier values (:id, 0, :iban)")
+    int add(UUID id, String iban);
+
+    @Query("select count(*) from supplier where iban <> ''")
+    int countPayable();
+
+    @Query("select count(*) from supplier where iban = any(:ibans)")
+    int countAny(String[] ibans);
+
     @Query("select count(*) from card where number = :number")
     int countCards(String number);
 
@@ -108,6 +121,9 @@ class SqlMethodsTests {
         () -> payees.change(new Supplier(id, null, IBAN)), "Supplier.iban", "would store");
     assertRefused(
         () -> payees.changeAll(new Supplier(id, null, IBAN)), "Supplier.iban", "would store");
+    assertRefused(() -> payees.eraseNamed(IBAN), "Supplier.iban", "Payees.eraseNamed compares");
+    assertRefused(() -> payees.add(UUID.randomUUID(), IBAN), "Supplier.iban", "would store");
+    assertRefused(() -> payees.countAny(new String[] {IBAN}), "Supplier.iban", "compares");
     assertRefused(() -> payees.patch(IBAN), "Supplier.iban", "would store");
     assertRefused(payees::close, "Supplier.iban", "would store");
     assertRefused(() -> payees.filter(IBAN), "Supplier.iban", "compares");
@@ -125,7 +141,10 @@ class SqlMethodsTests {
     assertThat(payees.find(null)).isEmpty();
     assertThat(payees.countStored(IBAN)).isZero();
     assertThat(payees.change(new Supplier(id, null, stored))).isOne();
+    assertThat(payees.countPayable()).isOne();
     assertThat(payees.erase(stored)).isOne();
+    assertThat(payees.add(id, stored)).isOne();
+    assertThat(payees.eraseNamed(stored)).isOne();
   }
 
   @Test
@@ -152,7 +171,11 @@ class SqlMethodsTests {
     methods.afterSingletonsInstantiated();
 
     assertThat(log)
-        .contains("Payees.stored selects the column of Supplier.iban", "Payees.change writes")
+        .contains(
+            "Payees.stored selects the column of Supplier.iban",
+            "Payees.change writes",
+            "Payees.eraseNamed compares",
+            "Payees.countPayable uses")
         .doesNotContain("Payees.countStored", "Customers.named");
   }
 

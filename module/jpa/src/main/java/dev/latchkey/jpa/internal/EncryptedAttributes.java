@@ -9,6 +9,7 @@ import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
 import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.mapping.SqlGuard;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.jpa.column.internal.BulkWrites;
@@ -50,6 +51,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   private final Set<String> refusedInQueries = ConcurrentHashMap.newKeySet();
   private volatile EncryptedColumns.@Nullable InDatabase searched;
   private ColumnNames names = new ColumnNames(List.of());
+  private SqlGuard sqlGuard = new SqlGuard(List::of, () -> false);
   private @Nullable LatchkeyException refusal;
   private @Nullable Writes writes;
 
@@ -135,6 +137,13 @@ public final class EncryptedAttributes implements EncryptedTypes {
   /** Notes the columns from which entities are read. */
   void readFrom(List<AttributeColumn> readable) {
     names = new ColumnNames(readable);
+    List<SqlGuard.Column> inTables =
+        readable.stream().filter(each -> !each.isOfQuery()).map(SqlGuard.Column::of).toList();
+    sqlGuard = new SqlGuard(() -> inTables, ciphers.plaintext()::acceptsAll);
+  }
+
+  public SqlGuard sqlGuard() {
+    return sqlGuard;
   }
 
   public ColumnNames names() {

@@ -141,7 +141,7 @@ class DeclaredQueriesTests {
   static class OnlyThese {}
 
   @Test
-  void areOnlyLoggedAndNotExecuted(CapturedOutput output) {
+  void areListedAndNotExecuted(CapturedOutput output) {
     Entities.with(Person.class, Invitation.class)
         .withUserConfiguration(OnlyThese.class)
         .withPropertyValues(
@@ -152,7 +152,9 @@ class DeclaredQueriesTests {
               SessionFactory factory =
                   context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
               assertThat(factory.getStatistics().getPrepareStatementCount()).isZero();
-              assertThat(context.getBean(RepositoryMethods.class).problems()).isEmpty();
+              assertThat(context.getBean(RepositoryMethods.class).problems())
+                  .hasSize(11)
+                  .allMatch(each -> each.kind().name().equals("query-refused"));
               assertThat(output).doesNotContain("A query is refused");
 
               List<String> failing =

@@ -47,6 +47,7 @@ class NativeCallsIntegrationTests {
           it -> it.findByGetter(new Client(2, ANN)),
           it -> it.findInEntity(ANN),
           Clients::countAnn,
+          it -> it.findInProperties(ANN),
           it -> it.change(1, "bob@example.org"),
           it -> it.erase("bob@example.org"),
           it -> it.anonymize(1));
@@ -58,6 +59,7 @@ class NativeCallsIntegrationTests {
           it -> it.filter(""),
           it -> it.findLead(ANN),
           Clients::archive,
+          Clients::countReachable,
           it -> it.erase(null),
           it -> it.change(1, null));
 
@@ -129,6 +131,12 @@ class NativeCallsIntegrationTests {
     @NativeQuery("insert into prospect (id, email) select id + 9, email from client")
     int archive();
 
+    @NativeQuery(name = "Client.inProperties")
+    List<Long> findInProperties(String email);
+
+    @NativeQuery("select count(*) from client where email <> ''")
+    long countReachable();
+
     @NativeQuery("select count(*) from client where email not like 'lk:%'")
     long countPlaintext();
 
@@ -142,6 +150,7 @@ class NativeCallsIntegrationTests {
   }
 
   @EnableJpaRepositories(
+      namedQueriesLocation = "classpath:client-queries.properties",
       considerNestedRepositories = true,
       includeFilters =
           @ComponentScan.Filter(type = FilterType.ASSIGNABLE_TYPE, classes = Clients.class))
@@ -169,12 +178,14 @@ class NativeCallsIntegrationTests {
                             assertThat(call.apply(expected)).isIn(List.of(1L), 1L, 1);
                             assertThatThrownBy(() -> call.apply(clients))
                                 .isInstanceOf(LatchkeyException.class)
-                                .hasMessageContainingAll("Client.email is encrypted", "Clients.")
+                                .hasMessageContainingAll(
+                                    "Client.email is encrypted", "a native query")
                                 .hasMessageNotContaining("example.org");
                           }
                           assertThat(encrypted.text("select email from client")).isEqualTo(stored);
 
                           assertThat(clients.find(Pageable.unpaged(), stored)).containsExactly(1L);
+                          assertThat(clients.findInProperties(stored)).containsExactly(1L);
                           assertThat(clients.change(1, stored)).isOne();
                           assertThat(clients.countPlaintext()).isZero();
                           assertThat(clients.countStored(ANN)).isZero();

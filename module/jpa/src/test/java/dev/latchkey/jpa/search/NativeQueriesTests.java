@@ -56,6 +56,12 @@ class NativeQueriesTests {
 
     List<String> named();
 
+    @NativeQuery("select count(*) from account where email <> ''")
+    long reachable();
+
+    @NativeQuery("select * from #{#entityName} where email = :#{#account.email}")
+    Account login(Account account);
+
     @Modifying
     @Query(value = "update account set email = ?2 where id = ?1", nativeQuery = true)
     void change(Long id, String email);
@@ -89,13 +95,18 @@ class NativeQueriesTests {
                 assertThat(context.getBean(RepositoryMethods.class).problems())
                     .map(
                         each ->
-                            each.text()
-                                .replaceAll("The repository method | the column of .*|, so .*", ""))
+                            each.kind().name()
+                                + " "
+                                + each.text()
+                                    .replaceAll(
+                                        "The repository method | the column of .*|, so .*", ""))
                     .containsExactlyInAnyOrder(
-                        "Accounts.logins selects",
-                        "Accounts.named selects",
-                        "Accounts.change writes",
-                        "Accounts.first writes email_index without email_next",
-                        "Accounts.erase clears"));
+                        "native-query Accounts.logins may go wrong: it selects",
+                        "native-query Accounts.named may go wrong: it selects",
+                        "native-query Accounts.reachable may go wrong: it uses",
+                        "query-refused Accounts.change will fail: it writes",
+                        "query-refused Accounts.login will fail: it compares",
+                        "native-query Accounts.first writes email_index without email_next",
+                        "native-query Accounts.erase may go wrong: it clears"));
   }
 }

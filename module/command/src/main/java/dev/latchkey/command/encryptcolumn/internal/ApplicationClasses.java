@@ -7,6 +7,7 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,7 +111,8 @@ record ApplicationClasses(Build build, List<String> named, Reach reach, Console 
           "Not examined: %s, in other modules. To examine all, use %s",
           String.join(", ", others.stream().map(AttributeDescription::toString).toList()),
           Launcher.line(all.stream().map(each -> "--classes=" + each).toList()));
-      others.forEach(each -> each.refusedMethods().forEach(it -> console.line("  %s.", it)));
+      others.forEach(
+          each -> each.brokenMethods().forEach(it -> console.line("  %s.", it.sentence())));
     }
   }
 
@@ -130,8 +132,9 @@ record ApplicationClasses(Build build, List<String> named, Reach reach, Console 
     return !alone.place().isCertain() && withModules.place().isCertain()
         ? withModules
         : alone.withWarnings(
-            withModules.refusedMethods().stream()
-                .filter(each -> !alone.refusedMethods().contains(each))
+            withModules.brokenMethods().stream()
+                .filter(each -> !alone.brokenMethods().contains(each))
+                .map(BrokenMethod::sentence)
                 .toList());
   }
 }

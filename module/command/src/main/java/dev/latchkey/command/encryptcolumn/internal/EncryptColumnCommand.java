@@ -188,7 +188,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           outcome.next() == null ? "" : ", including its statements",
           hasSaved ? "" : " Until then, the command exits with 1.");
     } else if (!outcome.isDone() && outcome.next() != null && !apply) {
-      explainWhatRemains(attributes);
+      explainWhatRemains();
     }
     if (outcome.isDone() && outcome.hasWork() && !apply && !withPause) {
       console.line(
@@ -259,7 +259,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
         && !PoolSetting.URL.in(environment).orElse("").startsWith("jdbc:h2:");
   }
 
-  private void explainWhatRemains(List<AttributeDescription> attributes) {
+  private void explainWhatRemains() {
     if (migration == null) {
       console.line(
           "%nThe statements above still have to run on this database. Until then, the command exits with 1.");
@@ -267,9 +267,6 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           "If you have already saved the statements as a migration for another environment, deploy that migration here too.");
     } else {
       console.line("%nThe saved migration still has to run on this database.");
-    }
-    if (attributes.stream().anyMatch(each -> !each.refusedMethods().isEmpty())) {
-      console.line("Before you deploy, change the repository methods that the report names.");
     }
   }
 

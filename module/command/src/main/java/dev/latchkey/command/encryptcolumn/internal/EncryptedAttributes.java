@@ -8,6 +8,7 @@ import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.Encryption;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.Index;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.Place;
@@ -235,7 +236,11 @@ record EncryptedAttributes(
             index,
             history == null ? null : TableDeclaration.history(history, field, fields),
             review.verdict(naming.doubt() == null && !classes.convertsAutomatically(field)),
-            Stream.concat(refusedMethods(entity, field, index).stream(), review.loadsByNaturalId())
+            Stream.concat(
+                    brokenMethods(entity, field, index).stream(),
+                    review
+                        .loadsByNaturalId()
+                        .map(each -> new BrokenMethod(each, /* willFail= */ false)))
                 .toList(),
             naming.doubt());
     if (!hasKnownTable(entity, schema)
@@ -274,7 +279,8 @@ record EncryptedAttributes(
     return null;
   }
 
-  private List<String> refusedMethods(CompiledClass entity, Field field, @Nullable Index index) {
+  private List<BrokenMethod> brokenMethods(
+      CompiledClass entity, Field field, @Nullable Index index) {
     Repositories.Target target =
         new Repositories.Target(
             requireNonNullElse(field.embeddable(), entity),
@@ -283,7 +289,7 @@ record EncryptedAttributes(
             naming.bare(columnName(field)),
             index,
             searchable(entity, field, index));
-    return repositories.refused(target);
+    return repositories.broken(target);
   }
 
   /** Describes which searches an attribute supports. Only JPA searches an index. */

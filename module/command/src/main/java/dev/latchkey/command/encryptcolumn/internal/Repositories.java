@@ -2,7 +2,9 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.fields.internal.mapping.MethodUses;
+import dev.latchkey.fields.internal.mapping.NativeSql;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.mapping.Searchable.Use;
 import java.util.ArrayList;
@@ -94,9 +96,9 @@ final class Repositories {
     return names.stream().flatMap(this::named).toList();
   }
 
-  /** A sentence for each method. */
-  List<String> refused(Target target) {
-    List<String> sentences = new ArrayList<>();
+  /** Returns the methods that the encryption of an attribute breaks, or may break. */
+  List<BrokenMethod> broken(Target target) {
+    List<BrokenMethod> broken = new ArrayList<>();
     for (CompiledClass repository : mayUse(target)) {
       CompiledClass root = rootOf(repository);
       if (root != null) {
@@ -104,28 +106,49 @@ final class Repositories {
             pathsTo(target).getOrDefault(repository.name(), List.of()).stream()
                 .map(path -> path + StringUtils.capitalize(target.field))
                 .toList();
-        methods(repository)
-            .forEach(
-                method ->
-                    target
-                        .searchable
-                        .unsupported(uses(method, root, paths, target), target.field)
-                        .map(
-                            use ->
-                                "%s.%s will stop working: it %s"
-                                    .formatted(repository.simpleName(), method.name(), use))
-                        .forEach(sentences::add));
-        methods(repository)
-            .filter(method -> omitsNextColumn(method, root, target))
-            .map(
-                method ->
-                    ("%s.%s writes the index of %s without its next column, so a rotation can admit"
-                            + " duplicates. Write both values of BlindIndex.toStoreWithNext")
-                        .formatted(repository.simpleName(), method.name(), target.field))
-            .forEach(sentences::add);
+        for (Method method : methods(repository).toList()) {
+          String name = repository.simpleName() + "." + method.name();
+          for (Use use :
+              target.searchable.unsupported(uses(method, root, paths, target)).toList()) {
+            boolean willFail = use.isRefused() && isCertain(method, root, paths, target);
+            broken.add(
+                new BrokenMethod(
+                    "%s %s: it %s"
+                        .formatted(
+                            name,
+                            willFail ? "will stop working" : "may go wrong",
+                            use.of(target.field)),
+                    willFail));
+          }
+          if (omitsNextColumn(method, root, target)) {
+            broken.add(
+                new BrokenMethod(
+                    "%s writes the index of %s without its next column, so a rotation can admit duplicates. Write both values of BlindIndex.toStoreWithNext"
+                        .formatted(name, target.field),
+                    /* willFail= */ false));
+          }
+        }
       }
     }
-    return sentences.stream().distinct().toList();
+    return broken.stream().distinct().toList();
+  }
+
+  /**
+   * The name of an association in JPQL may lead to another entity, and the name of a method says
+   * nothing if a class of the application implements it.
+   */
+  @SuppressWarnings("ReferenceEquality") // the method of another interface can be equal
+  private boolean isCertain(Method method, CompiledClass root, List<String> paths, Target target) {
+    List<String> jpql = jpql(method, root);
+    if (!jpql.isEmpty()) {
+      return !paths.isEmpty() || jpql.getFirst().contains(entityName(target.entity));
+    }
+    return !statements(method, root).isEmpty()
+        || classes
+            .all()
+            .filter(each -> each.simpleName().endsWith("Impl"))
+            .flatMap(this::methods)
+            .noneMatch(each -> each == method);
   }
 
   /** The entity of a repository: the first class of the application among its type arguments. */
@@ -167,13 +190,13 @@ final class Repositories {
     }
     List<String> statements = statements(method, root);
     for (String sql : statements) {
-      uses.addAll(
-          MethodUses.inSql(
-              sql,
+      NativeSql.of(sql)
+          .use(
               target.table,
               target.column,
               target.index == null ? null : target.index.column(),
-              column -> returns(method, root, column)));
+              column -> returns(method, root, column))
+          .ifPresent(uses::add);
     }
     if (statements.isEmpty()) {
       paths.forEach(path -> uses.addAll(MethodUses.inName(method.name(), path)));
@@ -187,7 +210,7 @@ final class Repositories {
     return index != null
         && next != null
         && statements(method, root).stream()
-            .anyMatch(sql -> MethodUses.omitsNextColumn(sql, target.table, index.column(), next));
+            .anyMatch(sql -> NativeSql.of(sql).omitsNextColumn(target.table, index.column(), next));
   }
 
   private static List<String> jpql(Method method, CompiledClass root) {

@@ -39,7 +39,6 @@ class ColumnReportIntegrationTests extends ClubProject {
     assertThat(
             report
                 .replaceFirst("Store: .*\\R", "")
-                .replaceAll("(?m)^  Members\\.(?!findAll).*\\R", "")
                 .replace(File.separatorChar, '/')
                 .replaceAll(" --project /[^\\s`]+", ""))
         .isEqualToNormalizingNewlines(
@@ -72,6 +71,17 @@ class ColumnReportIntegrationTests extends ClubProject {
             + " (4, null)",
         "ü".repeat(60) + "@example.com");
 
+    Run heldBack = save("V1__prepare.sql");
+    assertThat(heldBack.code()).isOne();
+    assertThat(heldBack.out())
+        .containsSubsequence(
+            "club_member.email: 3 plain, 0 encrypted",
+            "Members.findAllByOrderByIdAscEmailDesc will stop working",
+            "Members.login will stop working",
+            "Change the methods that will stop working",
+            "No statement can run now");
+    Files.delete(project.resolve("target/classes/Members.class"));
+
     Run first = save("V1__prepare.sql");
 
     assertThat(first.code()).isZero();
@@ -83,7 +93,6 @@ class ColumnReportIntegrationTests extends ClubProject {
             "1 row will not fit into the column as it is: id 2.",
             "2 rows become duplicates with the normalization CASE_FOLD",
             "id 1 = 3",
-            "Members.findAllByOrderByIdAscEmailDesc will stop working",
             "-- 1.",
             "(1431)",
             "email_index",
@@ -99,7 +108,6 @@ class ColumnReportIntegrationTests extends ClubProject {
     assertThat(save("V2__unique.sql").out()).contains("No statement can run now");
     assertThat(steps()).isEqualTo("23456");
 
-    Files.delete(project.resolve("target/classes/Members.class"));
     jdbc.execute("delete from club_member where id = 3");
     index(1, "ann@example.com");
     index(2, emails().get(1));

@@ -337,7 +337,7 @@ class PauseIntegrationTests extends ClubProject {
   @Test
   void summarizesWhatTheSavedMigrationLeavesToDo() throws IOException {
     createMembers();
-    compile(Club.Members.class);
+    compile(Club.Roster.class, Club.RosterSearch.class, Club.RosterSearchImpl.class);
     jdbc.execute("alter table club_member alter email set default 'none'");
 
     Run run = saveWithPause();
@@ -348,14 +348,38 @@ class PauseIntegrationTests extends ClubProject {
             "Saved to",
             "email=accept",
             "200 plain",
+            "Roster.reachable may go wrong",
             "has a default",
-            "will stop working",
             "Scale to zero",
             "run the migration",
             "action=backup",
             "action=reencrypt",
             "vacuum (full, analyze) club_member;")
         .doesNotContain("alter table", "is missing", "admits duplicates");
+  }
+
+  @Test
+  void savesNothingBeforeAMethodThatWillFailIsChanged() throws IOException {
+    createMembers();
+    compile(Club.Members.class);
+
+    Run run = saveWithPause();
+
+    assertThat(run.out()).contains("Members.login will stop working", "No statement can run now");
+    assertThat(run.code()).isOne();
+    assertThat(migrations).doesNotExist();
+  }
+
+  @Test
+  void savesAMigrationForAnEncryptedColumnBesideAMethodThatFails() throws IOException {
+    createMembers();
+    compile(Club.Members.class);
+    jdbc.execute(
+        "update club_member set email = 'lk:AQ' || repeat('A', 40) || lpad(id::text, 6, '0')");
+
+    assertThat(saveWithPause().out())
+        .contains("Members.login will stop working", "Saved to")
+        .doesNotContain("Change the methods");
   }
 
   @Test

@@ -17,17 +17,21 @@ class RepositoriesTests {
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
         // the other versions of Member and Visit map the same tables
         .filteredOn(each -> !each.name().matches(".+Member.email|TimedVisit.began"))
-        .flatMap(each -> each.refusedMethods())
-        .map(each -> each.replace(" will stop working: it", ""))
+        .flatMap(each -> each.brokenMethods())
+        .map(
+            each ->
+                each.sentence().replace(each.willFail() ? " will stop working: it" : ": it", ""))
         .containsExactlyInAnyOrder(
             "Members.findAllByOrderByIdAscEmailDesc sorts or groups by email",
             "Members.existsByIdAndEmailEndingWith compares email with a pattern or a range",
             "Members.search compares email with a pattern or a range",
             "Members.perEmail sorts or groups by email",
-            "Members.login uses the column of email in SQL, which sees ciphertexts",
+            "Members.login compares the column of email in SQL, which Latchkey refuses for plaintext",
             "Visits.findByMember_EmailContaining compares email with a pattern or a range",
-            "Members.emails selects the column of email in SQL, which returns ciphertexts",
-            "Members.change writes the column of email in SQL, which stores plaintext",
+            "Members.emails may go wrong selects the column of email in SQL, which returns ciphertexts",
+            "Members.change writes the column of email in SQL, which Latchkey refuses for plaintext",
+            "Roster.reachable may go wrong uses the column of email in SQL, which sees ciphertexts",
+            "Roster.findByEmailContaining may go wrong compares email with a pattern or a range",
             "Visits.latest sorts or groups by began",
             "Visits.planned sorts or groups by email",
             "Visits.findByBegan searches by began, which has no blind index that this query can use");
@@ -38,7 +42,8 @@ class RepositoriesTests {
     Path classes = Path.of(Club.class.getResource("Club.class").toURI()).getParent();
 
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
-        .flatMap(each -> each.refusedMethods())
+        .flatMap(each -> each.brokenMethods())
+        .map(each -> each.sentence())
         .filteredOn(each -> each.contains("next column"))
         .singleElement()
         .asString()

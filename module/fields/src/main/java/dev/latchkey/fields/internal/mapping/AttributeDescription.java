@@ -16,7 +16,7 @@ import org.springframework.util.StringUtils;
  *
  * @param name such as {@code Customer.email}
  * @param history null if the attribute is not audited
- * @param refusedMethods a sentence for each repository method that will stop working
+ * @param brokenMethods the methods of the application that ciphertexts break, or may break
  * @param doubt what only the application knows, such as "its type"; null if there is nothing
  */
 public record AttributeDescription(
@@ -28,8 +28,15 @@ public record AttributeDescription(
     @Nullable Index index,
     @Nullable History history,
     Review review,
-    List<String> refusedMethods,
+    List<BrokenMethod> brokenMethods,
     @Nullable String doubt) {
+
+  /**
+   * A method that uses the attribute.
+   *
+   * @param willFail whether Latchkey will refuse its calls
+   */
+  public record BrokenMethod(String sentence, boolean willFail) {}
 
   /**
    * Where the values are stored, as Spring Boot derives the names.
@@ -174,13 +181,13 @@ public record AttributeDescription(
   /** This attribute with something that only the application knows. */
   public AttributeDescription inDoubt(String what) {
     return new AttributeDescription(
-        name, type, place, encryption, storage, index, history, review, refusedMethods, what);
+        name, type, place, encryption, storage, index, history, review, brokenMethods, what);
   }
 
   /** This attribute with other names in the database. */
   public AttributeDescription at(Place other) {
     return new AttributeDescription(
-        name, type, other, encryption, storage, index, history, review, refusedMethods, doubt);
+        name, type, other, encryption, storage, index, history, review, brokenMethods, doubt);
   }
 
   /** This attribute with further sentences for the report, which do not count as problems. */
@@ -191,7 +198,7 @@ public record AttributeDescription(
             review.unexamined,
             Stream.concat(review.warnings.stream(), sentences.stream()).toList());
     return new AttributeDescription(
-        name, type, place, encryption, storage, index, history, longer, refusedMethods, doubt);
+        name, type, place, encryption, storage, index, history, longer, brokenMethods, doubt);
   }
 
   /** The table as SQL names it. */

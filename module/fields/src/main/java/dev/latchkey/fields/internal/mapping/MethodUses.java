@@ -1,37 +1,26 @@
 package dev.latchkey.fields.internal.mapping;
 
 import dev.latchkey.fields.internal.mapping.Searchable.Use;
-import dev.latchkey.sql.internal.syntax.Assignments;
-import dev.latchkey.sql.internal.syntax.QueryUse;
-import dev.latchkey.sql.internal.syntax.Scope;
 import dev.latchkey.sql.internal.syntax.Sql;
 import dev.latchkey.sql.internal.syntax.Token;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the evident uses of an attribute in a repository method: in its name, its JPQL or its SQL.
- * Only the application knows what a query means, so what is not recognized is not reported.
+ * Finds the evident uses of an attribute in a repository method: in its name or its JPQL. Only the
+ * application knows what a query means, so what is not recognized is not reported.
  *
- * @param source the name of the entity, or of the table in SQL
+ * @param source the name of the entity
  * @param associations the names of the attributes that refer to the entity
  * @param ids the names of the attributes that are IDs
- * @param name the name of the attribute, or of the column in SQL
+ * @param name the name of the attribute
  */
 public record MethodUses(String source, Set<String> associations, Set<String> ids, String name) {
-
-  /** The comment by which the author of SQL says that it is written for ciphertexts. */
-  public static final String DELIBERATE = "/* ciphertext */";
 
   private static final Pattern DERIVED =
       Pattern.compile(
@@ -81,135 +70,15 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
   /** What JPQL does with the attribute. */
   public Set<Use> inJpql(String query) {
     Set<Use> uses = EnumSet.noneOf(Use.class);
-    read(query).ifPresent(sql -> collect(sql, "", qualifiers(sql), uses));
+    Sql sql = NativeSql.of(query).sql();
+    collect(sql, "", qualifiers(sql), uses);
     return uses;
-  }
-
-  /**
-   * What SQL does with a column. SQL that also searches or computes the index knows of ciphertexts.
-   *
-   * @param index the column of the blind index, if there is one
-   * @param isReturned whether the caller gets a column of the result as it is, and not in an entity
-   */
-  public static Set<Use> inSql(
-      String text,
-      String table,
-      String column,
-      @Nullable String index,
-      Predicate<String> isReturned) {
-    Sql sql = text.contains(DELIBERATE) ? null : read(text).orElse(null);
-    if (sql == null || !sql.names(table)) {
-      return Set.of();
-    }
-    boolean namesIndex = index != null && sql.names(index);
-    MethodUses uses = new MethodUses(table, Set.of(), Set.of(), column);
-    if (!sql.isQuery() || sql.at(0).is("with")) {
-      return uses.inStatement(sql, index);
-    }
-    QueryUse found =
-        QueryUse.of(sql, new Scope(column, each -> each.isNamed(table), each -> false, false));
-    if (found.returnedAs().stream().anyMatch(isReturned)) {
-      return Set.of(Use.SQL_SELECT);
-    }
-    return switch (found.use()) {
-      case NONE -> Set.of();
-      case PASSES ->
-          found.returnedAs().isEmpty() && isReturned.test(column)
-              ? Set.of(Use.SQL_SELECT)
-              : Set.of();
-      case UNRECOGNIZED, COMPUTES -> namesIndex ? Set.of() : Set.of(Use.SQL);
-    };
-  }
-
-  /** Returns each use that SQL makes of a column, as a phrase that names the attribute. */
-  public static Stream<String> describe(
-      String sql, SqlGuard.Column column, Predicate<String> isReturned) {
-    Set<Use> uses = inSql(sql, column.table().name(), column.name(), column.index(), isReturned);
-    return Searchable.withoutIndex(Object.class).unsupported(uses, column.declared().attribute());
-  }
-
-  /** Whether SQL writes the column of a blind index, but not its next column. */
-  public static boolean omitsNextColumn(String text, String table, String index, String next) {
-    Sql sql = read(text).orElse(null);
-    return sql != null
-        && sql.at(target(sql)).isNamed(table)
-        && writes(sql, index) > writes(sql, next);
-  }
-
-  /** How often a statement writes a column. An upsert can do so twice. */
-  private static int writes(Sql sql, String column) {
-    int assigned = Assignments.to(column, sql).size();
-    return assigned == 0 && sql.inside(target(sql) + 1).names(column) ? 1 : assigned;
-  }
-
-  /** The position of the table that a statement writes. */
-  private static int target(Sql sql) {
-    int position = sql.indexOf("update", "into") + 1;
-    while (sql.at(position).is("only", "ignore", "low_priority")) {
-      position++;
-    }
-    return position;
   }
 
   /** Whether a method of a projection returns a column. */
   public static boolean isGetter(String method, String column) {
     return Stream.of("get", "is")
         .anyMatch(each -> method.replace("_", "").equalsIgnoreCase(each + column.replace("_", "")));
-  }
-
-  private Set<Use> inStatement(Sql sql, @Nullable String index) {
-    List<Sql> indexes = index == null ? List.of() : Assignments.to(index, sql);
-    if (indexes.stream().anyMatch(value -> !value.only().is("null"))) {
-      return Set.of();
-    }
-    Set<String> qualifiers = qualifiers(sql);
-    Set<Use> uses = EnumSet.noneOf(Use.class);
-    List<Sql> assigned = Assignments.to(name, sql);
-    int target = target(sql);
-    Sql set =
-        sql.before(sql.indexOf("where"))
-            .from(Math.min(sql.indexOf("set") + 1, sql.indexOf("where")));
-    boolean updatesJoinedTable =
-        !Assignments.in(set, each -> !each.qualifier().isEmpty() && isAttribute(each, qualifiers))
-            .isEmpty();
-    if (sql.at(target).isNamed(source) || updatesJoinedTable) {
-      boolean insertsRows =
-          sql.at(target + 1).is("values", "select")
-              || (assigned.isEmpty() && sql.inside(target + 1).names(name));
-      if (insertsRows || assigned.stream().anyMatch(value -> !value.only().is("null"))) {
-        return Set.of(Use.SQL_WRITE);
-      }
-      if (index != null
-          && indexes.isEmpty()
-          && !assigned.isEmpty()
-          && sql.indexOf("update") < sql.size()) {
-        uses.add(Use.SQL_CLEAR);
-      }
-    }
-    long mentions =
-        sql.sequences()
-            .mapToLong(
-                part ->
-                    IntStream.range(0, part.size())
-                        .filter(
-                            i ->
-                                isAttribute(part.at(i), qualifiers)
-                                    && !isNullTest(part.from(i + 1)))
-                        .count())
-            .sum();
-    if (mentions > assigned.size() && (index == null || !sql.names(index))) {
-      uses.add(Use.SQL);
-    }
-    return Collections.unmodifiableSet(uses);
-  }
-
-  private static boolean isNullTest(Sql rest) {
-    return rest.at(0).is("is") && rest.at(rest.at(1).is("not") ? 2 : 1).is("null");
-  }
-
-  /** A parameter may be written as an expression in braces, and a cast with escaped colons. */
-  private static Optional<Sql> read(String query) {
-    return MethodSql.read(query, expression -> "?");
   }
 
   /** What may precede the name of the attribute; an empty text if it needs no qualifier. */
@@ -223,8 +92,7 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
                 Token token = sql.at(i);
                 boolean isSource =
                     token.isNamed(source)
-                        && sql.at(i - 1)
-                            .is("from", "join", "update", "into", "using", "only", "ignore", ",");
+                        && sql.at(i - 1).is("from", "join", "update", "into", ",");
                 if (isSource
                     || (sql.at(i - 1).is("join", "fetch") && associations.contains(token.name()))) {
                   qualifiers.add(sql.at(sql.at(i + 1).is("as") ? i + 2 : i + 1).name());

@@ -7,6 +7,7 @@ import dev.latchkey.fields.annotation.Normalization;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,15 +46,27 @@ public record Searchable(Class<?> type, String keyset, List<Normalization> norma
     COMPARISON("compares %s with a pattern or a range"),
     FUNCTION("computes with %s"),
     SORT("sorts or groups by %s"),
+    SQL_COMPARE("compares the column of %s in SQL, which Latchkey refuses for plaintext"),
+    SQL_ASSIGN("writes the column of %s in SQL, which Latchkey refuses for plaintext"),
     SQL("uses the column of %s in SQL, which sees ciphertexts"),
     SQL_SELECT("selects the column of %s in SQL, which returns ciphertexts"),
-    SQL_WRITE("writes the column of %s in SQL, which stores plaintext"),
+    SQL_WRITE("writes the column of %s in SQL, which can store plaintext"),
     SQL_CLEAR("clears the column of %s in SQL, which leaves its blind index");
 
     private final String description;
 
     Use(String description) {
       this.description = description;
+    }
+
+    /** Returns whether Latchkey refuses the use if it is unsupported. Other SQL runs as it is. */
+    public boolean isRefused() {
+      return !EnumSet.of(SQL, SQL_SELECT, SQL_WRITE, SQL_CLEAR).contains(this);
+    }
+
+    /** Returns a phrase such as "sorts or groups by email". */
+    public String of(String attribute) {
+      return description.formatted(attribute);
     }
   }
 
@@ -75,11 +88,9 @@ public record Searchable(Class<?> type, String keyset, List<Normalization> norma
     return new Searchable(type, "", List.of());
   }
 
-  /** The uses that do not work, each as a phrase such as "sorts or groups by email". */
-  public Stream<String> unsupported(Set<Use> uses, String attribute) {
-    return uses.stream()
-        .filter(use -> !supports(use))
-        .map(use -> use.description.formatted(attribute));
+  /** Returns the uses that do not work. */
+  public Stream<Use> unsupported(Set<Use> uses) {
+    return uses.stream().filter(use -> !supports(use));
   }
 
   /** Spring Data ignores case only in text. */

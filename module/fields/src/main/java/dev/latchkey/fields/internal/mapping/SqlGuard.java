@@ -7,38 +7,43 @@ import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.syntax.GivenValue;
 import dev.latchkey.sql.internal.syntax.GivenValue.Purpose;
-import dev.latchkey.sql.internal.syntax.GivenValues;
 import dev.latchkey.sql.internal.syntax.Sql;
 import dev.latchkey.sql.internal.syntax.Token;
-import java.lang.reflect.Method;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.BeanUtils;
-import org.springframework.data.repository.core.RepositoryInformation;
 import org.springframework.util.CollectionUtils;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.function.ThrowingFunction;
+import org.springframework.util.function.ThrowingSupplier;
 
 /**
- * Refuses the call of a repository method whose SQL certainly compares an encrypted column with
- * plaintext, or assigns plaintext to it. The arguments decide, so the same method still works with
- * null and with ciphertexts. {@link MethodUses} finds the uses that are less certain.
+ * Refuses a call of SQL that certainly compares an encrypted column with plaintext, or writes
+ * plaintext to it. {@link NativeSql} judges each statement once. The values then decide, so the
+ * same statement still works with null and with ciphertexts.
  */
-public final class SqlGuard implements MethodInterceptor {
+public final class SqlGuard {
 
-  private final Class<?> repository;
-  private final Map<Method, Supplier<List<Check>>> checks;
+  private final Supplier<List<Column>> columns;
+  private final BooleanSupplier acceptsSeeds;
+  private final ConcurrentLruCache<String, AtomicReference<List<Check>>> statements =
+      new ConcurrentLruCache<>(1024, _ -> new AtomicReference<>());
 
   /**
    * An encrypted column, with the names that SQL uses.
@@ -57,122 +62,156 @@ public final class SqlGuard implements MethodInterceptor {
           index == null ? null : SqlName.of(index.name()).name());
     }
 
-    /** A table of the same name in another schema may have plaintext. */
-    private boolean isInTable(Token name) {
-      return name.isName()
-          && name.isNamed(table.name())
-          && (name.text().startsWith("{h-")
-              || schema(name.qualifier())
-                  .equals(schema(Objects.toString(table.schema(it -> it), ""))));
+    /** Returns the worst use that SQL makes of this column. */
+    public Optional<Searchable.Use> useIn(NativeSql sql, Predicate<String> isReturned) {
+      return sql.use(table.name(), name, index, isReturned);
     }
 
-    private static String schema(String name) {
-      return name.toLowerCase(Locale.ROOT).replaceFirst("^(public|dbo)$", "");
+    /** A table of the same name in another schema may have plaintext. */
+    private Predicate<Token> isTable(Supplier<String> currentSchema) {
+      String schema = Objects.toString(table.schema(it -> it), "");
+      return given ->
+          given.isName()
+              && given.isNamed(table.name())
+              && (schema.equalsIgnoreCase(given.qualifier())
+                  || ((schema.isEmpty() || given.qualifier().isEmpty())
+                      && (schema + given.qualifier()).equalsIgnoreCase(currentSchema.get())));
+    }
+
+    private int position(Token given, Connection connection) throws SQLException {
+      try (Statement statement = connection.createStatement();
+          ResultSet none =
+              statement.executeQuery("select * from %s where 1 = 0".formatted(given.text()))) {
+        return none.findColumn(name) - 1;
+      }
     }
   }
 
-  private SqlGuard(Class<?> repository, Map<Method, Supplier<List<Check>>> checks) {
-    this.repository = repository;
-    this.checks = checks;
+  /** One execution of a statement, as its framework is about to send it. */
+  public interface Call {
+
+    /**
+     * Returns the value of a parameter; null if it is null or unknown.
+     *
+     * @param position its place among the parameters of the statement, from 0
+     */
+    @Nullable Object valueOf(String name, int position);
+
+    /** Asks the connection on which the statement will run. */
+    <T> T ask(ThrowingFunction<Connection, T> question);
   }
 
   /**
-   * Guards the methods of a repository that have SQL. A repository without any gets no advice.
+   * Creates a guard that reads nothing yet.
    *
-   * @param sql returns the statements of a method
-   * @param columns is asked at the first call of such a method, when all entities are known
+   * @param columns is asked at the first call of a statement, when all entities are known
+   * @param acceptsSeeds whether SQL may insert plaintext into the columns that can read it
    */
-  public static void addTo(
-      ProxyFactory proxy,
-      RepositoryInformation repository,
-      Function<Method, List<String>> sql,
-      Supplier<List<Column>> columns) {
-    Map<Method, Supplier<List<Check>>> checks = new HashMap<>();
-    for (Method method : repository.getQueryMethods()) {
-      List<String> statements = sql.apply(method);
-      if (!statements.isEmpty()
-          && statements.stream().noneMatch(it -> it.contains(MethodUses.DELIBERATE))) {
-        checks.put(
-            method,
-            SingletonSupplier.of(
-                () ->
-                    statements.stream()
-                        .map(each -> new MethodSql(each, repository, method))
-                        .flatMap(each -> checks(each, columns.get()))
-                        .toList()));
-      }
+  public SqlGuard(Supplier<List<Column>> columns, BooleanSupplier acceptsSeeds) {
+    this.columns = columns;
+    this.acceptsSeeds = acceptsSeeds;
+  }
+
+  /**
+   * Fails if a call gives plaintext to an encrypted column.
+   *
+   * @param subject names the statement in the error, since its text may contain a value
+   */
+  public void check(String sql, String subject, Call call) {
+    AtomicReference<List<Check>> known = statements.get(sql);
+    List<Check> checks = known.get();
+    if (checks == null) {
+      checks = checks(NativeSql.of(sql), call);
+      known.set(checks);
     }
-    if (!checks.isEmpty()) {
-      proxy.addAdvice(new SqlGuard(repository.getRepositoryInterface(), Map.copyOf(checks)));
+    for (Check check : checks) {
+      if (check.hasPlaintext(call)) {
+        throw check.refusal(subject);
+      }
     }
   }
 
-  private static Stream<Check> checks(MethodSql statement, List<Column> columns) {
+  private List<Check> checks(NativeSql statement, Call call) {
+    Supplier<String> schema =
+        SingletonSupplier.of(
+            () ->
+                call.ask(it -> Objects.toString(it.getSchema(), String.valueOf(it.getCatalog()))));
+    Parameters parameters = Parameters.of(statement.sql());
     List<Check> checks = new ArrayList<>();
-    Sql sql = statement.sql();
-    for (Column column : columns) {
-      if (!column.declared.cipher().writesPlaintext()) {
-        // a search of the index can also look for the plaintext of rows that a run has not reached
-        boolean searchesIndex =
-            column.index != null
-                && GivenValues.of(sql, column::isInTable, column.index).stream()
-                    .anyMatch(it -> it.purpose() != Purpose.ASSIGNED);
-        GivenValues.of(sql, column::isInTable, column.name).stream()
-            .filter(it -> !searchesIndex || it.purpose() == Purpose.ASSIGNED)
-            .forEach(it -> checks.add(new Check(column, it, statement)));
+    for (Column column : columns.get()) {
+      Predicate<Token> isTable = column.isTable(schema);
+      Token table = statement.sql().all().filter(isTable).findFirst().orElse(null);
+      if (table != null && !column.declared.cipher().writesPlaintext()) {
+        boolean isSeeded =
+            acceptsSeeds.getAsBoolean() && column.declared.cipher().acceptsPlaintext();
+        Supplier<Integer> position =
+            SingletonSupplier.of(() -> call.ask(it -> column.position(table, it)));
+        statement.given(isTable, column.name, column.index, position::get).stream()
+            .filter(it -> !isSeeded || it.purpose() != Purpose.INSERTED)
+            .forEach(it -> checks.add(new Check(column, it, parameters)));
       }
     }
-    return checks.stream();
+    return List.copyOf(checks);
   }
 
-  @Override
-  public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-    for (Check check : checks.getOrDefault(call.getMethod(), List::of).get()) {
-      if (check.hasPlaintext(call.getArguments())) {
-        throw refusal(check, call.getMethod());
-      }
+  /**
+   * The parameters of a statement.
+   *
+   * @param starts where each parameter begins in the text, in order
+   */
+  private record Parameters(List<Integer> starts, Map<Token, String> textsForNone) {
+
+    static Parameters of(Sql sql) {
+      return new Parameters(
+          sql.all()
+              .filter(it -> it.kind() == Token.Kind.PARAMETER)
+              .map(Token::start)
+              .sorted()
+              .toList(),
+          GivenValue.textsForNone(sql));
     }
-    return call.proceed();
+
+    /** Returns the value of a parameter or a literal; null if the statement takes it for none. */
+    @Nullable Object valueOf(Token token, Call call) {
+      if (token.kind() != Token.Kind.PARAMETER) {
+        return token.kind() == Token.Kind.LITERAL ? token.name() : token.text();
+      }
+      Object value = bound(token, call);
+      for (Map.Entry<Token, String> none : textsForNone.entrySet()) {
+        Token tested = none.getKey();
+        if (none.getValue().equals(value)
+            && tested.is(token.text())
+            && none.getValue().equals(bound(tested, call))) {
+          return null;
+        }
+      }
+      return value;
+    }
+
+    private @Nullable Object bound(Token parameter, Call call) {
+      return call.valueOf(
+          parameter.text().substring(1), Collections.binarySearch(starts, parameter.start()));
+    }
   }
 
-  private LatchkeyException refusal(Check check, Method method) {
-    boolean assigns = check.value.purpose() == Purpose.ASSIGNED;
-    String use =
-        assigns ? "would store plaintext in its column" : "compares its ciphertexts with plaintext";
-    String search =
-        check.column.index != null
-            ? "Write the query in JPQL, which searches the blind index."
-            : "Give the attribute a blind index and search that index, or filter the rows in the application.";
-    String fix =
-        assigns ? "Save the entity instead, or pass a ciphertext of a FieldCipher." : search;
-    return new LatchkeyException(
-        "%s is encrypted: the SQL of %s.%s %s"
-            .formatted(
-                check.column.declared.attribute(),
-                repository.getSimpleName(),
-                method.getName(),
-                use),
-        "%s If the SQL is meant for the stored text, add the comment %s to it."
-            .formatted(fix, MethodUses.DELIBERATE));
-  }
-
-  private record Check(Column column, GivenValue value, MethodSql statement) {
+  private record Check(Column column, GivenValue value, Parameters parameters) {
 
     /** A concatenation is plaintext only if each of its parts is. */
-    boolean hasPlaintext(@Nullable Object[] arguments) {
+    boolean hasPlaintext(Call call) {
       List<@Nullable Object> parts = new ArrayList<>();
-      value.parts().forEach(each -> parts.add(statement.valueOf(each, arguments)));
+      value.parts().forEach(each -> parts.add(parameters.valueOf(each, call)));
       boolean matchesAll =
           value.purpose() == Purpose.MATCHED
               && parts.stream().allMatch(it -> it instanceof String text && text.matches("%*"));
       return !matchesAll && parts.stream().allMatch(this::isPlaintext);
     }
 
-    /** A converter may turn any other object into a ciphertext. */
+    /** Any other object, such as a stream, may hold a ciphertext. */
     private boolean isPlaintext(@Nullable Object given) {
       return switch (given) {
         case null -> false;
         case Collection<?> members -> members.stream().anyMatch(this::isPlaintext);
+        case Array members -> isPlaintext(ThrowingSupplier.of(members::getArray).get());
         case byte[] bytes -> column.declared.cipher().isPlaintext(bytes, StoredForm.BYTES);
         case CharSequence text -> {
           byte[] bytes = text.toString().replaceFirst("^\\^", "").getBytes(UTF_8);
@@ -183,6 +222,24 @@ public final class SqlGuard implements MethodInterceptor {
                 ? isPlaintext(CollectionUtils.arrayToList(given))
                 : BeanUtils.isSimpleValueType(given.getClass());
       };
+    }
+
+    LatchkeyException refusal(String subject) {
+      boolean writes = value.purpose().writes();
+      String use =
+          writes
+              ? "would store plaintext in its column"
+              : "compares its ciphertexts with plaintext";
+      String search =
+          column.index != null
+              ? "Write the query in JPQL, which searches the blind index."
+              : "Give the attribute a blind index and search that index, or filter the rows in the application.";
+      String fix =
+          writes ? "Save the entity instead, or pass a ciphertext of a FieldCipher." : search;
+      return new LatchkeyException(
+          "%s is encrypted: %s %s".formatted(column.declared.attribute(), subject, use),
+          "%s If the SQL is meant for the stored text, add the comment %s to it."
+              .formatted(fix, NativeSql.DELIBERATE));
     }
   }
 }

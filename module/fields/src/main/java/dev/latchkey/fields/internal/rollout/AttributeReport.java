@@ -30,15 +30,20 @@ record AttributeReport(List<Line> lines, Weight weight, boolean isCountable) {
     }
   }
 
-  /** The findings for a column, followed by those for the attribute and its repositories. */
+  /** The methods that an attribute breaks, followed by the findings for its column and mapping. */
   static AttributeReport of(
       AttributeDescription attribute, List<Finding> findings, boolean isCountable) {
-    List<String> methods = attribute.refusedMethods();
+    List<String> methods =
+        attribute.brokenMethods().stream()
+            .map(AttributeDescription.BrokenMethod::sentence)
+            .toList();
     AttributeDescription.Review mapping = attribute.review();
     return new AttributeReport(
-        Stream.concat(
+        Stream.of(
+                methods.stream().map(Line::new),
                 findings.stream().map(it -> new Line(it.text(), it.remainder())).distinct(),
-                Stream.concat(mapping.lines(), methods.stream()).map(Line::new))
+                mapping.lines().map(Line::new))
+            .flatMap(each -> each)
             .toList(),
         findings.stream()
             .map(Finding::weight)

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.rows.RowScan;
@@ -171,6 +172,14 @@ final class TableReports {
     Map<String, List<ColumnNeeds>> histories = new LinkedHashMap<>();
     for (AttributeDescription each : attributes) {
       ColumnNeeds needs = needs(each, connection);
+      if (!needs.isEncrypting() && each.brokenMethods().stream().anyMatch(BrokenMethod::willFail)) {
+        List.of(Step.values()).forEach(plan.table(needs.table())::holdBack);
+        ofRows.add(
+            Finding.of(
+                needs,
+                Weight.BLOCKS,
+                "Change the methods that will stop working. Until then, the command saves no migration and encrypts no row"));
+      }
       columns.add(
           withRoomForRows(
               needs, new KeylessCounter(each, database).find(connection), ofRows, connection));

@@ -62,6 +62,11 @@ public final class PlaintextPolicy {
     return acceptsAll && declared == Plaintext.REFUSE ? Plaintext.ACCEPT : declared;
   }
 
+  /** Returns whether {@link #PROPERTY} is set, as it is for the seed data of tests. */
+  public boolean acceptsAll() {
+    return acceptsAll;
+  }
+
   /** Fails if a property sets the mode of a column that was not created. */
   public void requireKnownColumns() {
     modes.requireKnown();

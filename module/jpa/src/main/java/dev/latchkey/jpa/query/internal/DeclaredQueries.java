@@ -1,11 +1,30 @@
 package dev.latchkey.jpa.query.internal;
 
+import static dev.latchkey.jpa.query.internal.RepositoryMethods.QUERY_REFUSED;
+
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.MethodUses;
+import dev.latchkey.fields.internal.mapping.NativeSql;
+import dev.latchkey.fields.internal.mapping.SqlGuard;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.jpa.internal.EncryptedFactories;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Tuple;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.query.named.NamedObjectRepository;
 import org.hibernate.query.spi.QueryEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,63 +35,145 @@ import org.springframework.data.jpa.repository.query.EntityQuery;
 import org.springframework.data.jpa.repository.query.JpaQueryMethod;
 import org.springframework.data.jpa.repository.query.ParametrizedQuery;
 import org.springframework.data.jpa.repository.query.PartTreeJpaQuery;
+import org.springframework.data.repository.core.support.AbstractRepositoryMetadata;
 import org.springframework.data.repository.core.support.QueryCreationListener;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets {@link QueryGuard} judge the JPQL of a repository at startup, and logs the methods that it
- * will refuse. It executes no query, and is silent about a query that it cannot judge.
+ * Lets {@link QueryGuard} judge the JPQL of a repository at startup, and {@link NativeSql} its SQL.
+ * It executes no query, and is silent about a query that it cannot judge.
  */
-record DeclaredQueries(Class<?> repository, Supplier<EncryptedFactories> factories)
-    implements QueryCreationListener<AbstractJpaQuery> {
+final class DeclaredQueries implements QueryCreationListener<AbstractJpaQuery>, MethodInterceptor {
 
   private static final Logger logger = LoggerFactory.getLogger(RepositoryMethods.class);
+
+  private static final ProblemKind NATIVE_QUERY = ProblemKind.warning("native-query");
+
+  private final Class<?> repository;
+  private final Supplier<EncryptedFactories> factories;
+  private final Consumer<Problem> problems;
+
+  /** The signatures of the methods whose SQL is meant for the stored text. */
+  private final Set<String> deliberate = ConcurrentHashMap.newKeySet();
+
+  DeclaredQueries(
+      Class<?> repository, Supplier<EncryptedFactories> factories, Consumer<Problem> problems) {
+    this.repository = repository;
+    this.factories = factories;
+    this.problems = problems;
+  }
 
   @Override
   public void onCreation(AbstractJpaQuery query) {
     JpaQueryMethod method = query.getQueryMethod();
+    String name = repository.getSimpleName() + "." + method.getName();
     try {
-      Class<?> entity = method.getEntityInformation().getJavaType();
-      if (!(query instanceof PartTreeJpaQuery)
-          && method.getQueryRewriter() == QueryRewriter.IdentityQueryRewriter.class) {
-        factories.get().of(entity).forEach(factory -> judge(query, factory));
+      if (!(query instanceof PartTreeJpaQuery)) {
+        Class<?> entity = AbstractRepositoryMetadata.getMetadata(repository).getDomainType();
+        factories.get().of(entity).forEach(factory -> judge(query, name, entity, factory));
       }
     } catch (LatchkeyException refusal) {
-      logger.warn(
-          "The repository method {}.{} will fail: {}. {}",
-          repository.getSimpleName(),
-          method.getName(),
-          refusal.getMessage(),
-          refusal.action());
+      problems.accept(
+          QUERY_REFUSED.of("The repository method %s will fail", name).because(refusal));
     } catch (RuntimeException ex) {
       logger.debug("A query of {} is not judged", repository.getSimpleName(), ex);
     }
   }
 
-  /** Spring Data has validated the same texts, so Hibernate has them in its cache. */
-  private static void judge(AbstractJpaQuery query, SessionFactoryImplementor factory) {
-    QueryEngine engine = factory.getQueryEngine();
-    jpql(query, engine)
-        .forEach(
-            each -> QueryGuard.preview(engine.interpretHql(each, null).getSqmStatement(), factory));
+  @Override
+  public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+    return !deliberate.isEmpty() && deliberate.contains(call.getMethod().toString())
+        ? ScopedValue.where(NativeCall.DELIBERATE, true).call(call::proceed)
+        : call.proceed();
   }
 
+  /** Spring Data has validated the same JPQL, so Hibernate has it in its cache. */
+  private void judge(
+      AbstractJpaQuery query, String name, Class<?> entity, SessionFactoryImplementor factory) {
+    JpaQueryMethod method = query.getQueryMethod();
+    QueryEngine engine = factory.getQueryEngine();
+    List<Text> texts = texts(query, engine.getNamedObjectRepository()).toList();
+    if (texts.stream().anyMatch(each -> each.isNative && NativeSql.of(each.text).isDeliberate())) {
+      deliberate.add(method.toString());
+    }
+    for (Text each : texts) {
+      if (each.isNative) {
+        NativeSql sql = NativeSql.of(each.text);
+        factories.get().columnsBeside(entity).forEach(column -> judge(sql, column, method, name));
+      } else if (method.getQueryRewriter() == QueryRewriter.IdentityQueryRewriter.class) {
+        QueryGuard.preview(engine.interpretHql(each.text, null).getSqmStatement(), factory);
+      }
+    }
+  }
+
+  private void judge(NativeSql sql, AttributeColumn column, JpaQueryMethod method, String name) {
+    SqlGuard.Column.of(column)
+        .useIn(sql, each -> returns(method.getReturnedObjectType(), each))
+        .filter(_ -> !deliberate.contains(method.toString()))
+        .map(
+            use ->
+                use.isRefused()
+                    ? QUERY_REFUSED.of(
+                        "The repository method %s will fail: it %s",
+                        name, use.of(column.declared().attribute()))
+                    : NATIVE_QUERY.of(
+                        "The repository method %s may go wrong: it %s",
+                        name, use.of(column.declared().attribute())))
+        .map(
+            finding ->
+                finding.act(
+                    "Write the query in JPQL, or save entities. If the SQL is meant for ciphertexts, add the comment `%s` to it.",
+                    NativeSql.DELIBERATE))
+        .ifPresent(problems);
+    AttributeColumn.Index index = column.index();
+    if (index != null
+        && index.next() != null
+        && sql.omitsNextColumn(
+            SqlName.of(column.table()).name(),
+            SqlName.of(index.name()).name(),
+            SqlName.of(index.next()).name())) {
+      problems.accept(
+          NATIVE_QUERY
+              .of(
+                  "The repository method %s writes %s without %s, so a rotation can admit duplicates",
+                  name, index.name(), index.next())
+              .act("Write both columns, with the values of BlindIndex.toStoreWithNext."));
+    }
+  }
+
+  /**
+   * An entity decrypts its columns, and a projection shows only the columns that it has getters
+   * for.
+   */
+  private static boolean returns(Class<?> result, String column) {
+    if (!result.isInterface() || result == Map.class || result == Tuple.class) {
+      return !result.isAnnotationPresent(Entity.class);
+    }
+    return Stream.of(result.getMethods())
+        .anyMatch(each -> MethodUses.isGetter(each.getName(), column));
+  }
+
+  private record Text(String text, boolean isNative) {}
+
   /** The texts that Hibernate receives, without Spring Data's expressions and wildcards. */
-  private static Stream<String> jpql(AbstractJpaQuery query, QueryEngine engine) {
+  private static Stream<Text> texts(AbstractJpaQuery query, NamedObjectRepository named) {
     JpaQueryMethod method = query.getQueryMethod();
     if (get("getQuery", query) instanceof EntityQuery declared) {
-      if (declared.isNative()) {
-        return Stream.empty();
-      }
-      return method.isPageQuery() && get("getCountQuery", query) instanceof ParametrizedQuery count
-          ? Stream.of(declared.getQueryString(), count.getQueryString())
-          : Stream.of(declared.getQueryString());
+      Stream<String> texts =
+          method.isPageQuery() && get("getCountQuery", query) instanceof ParametrizedQuery count
+              ? Stream.of(declared.getQueryString(), count.getQueryString())
+              : Stream.of(declared.getQueryString());
+      return texts.map(each -> new Text(each, declared.isNative()));
     }
     return Stream.of(method.getNamedQueryName(), method.getNamedCountQueryName())
         .limit(method.isPageQuery() ? 2 : 1)
         .flatMap(
-            name -> Stream.ofNullable(engine.getNamedObjectRepository().getSqmQueryMemento(name)))
-        .map(each -> each.getHqlString());
+            name ->
+                Stream.concat(
+                    Stream.ofNullable(named.getSqmQueryMemento(name))
+                        .map(it -> new Text(it.getHqlString(), false)),
+                    Stream.ofNullable(named.getNativeQueryMemento(name))
+                        .map(it -> new Text(it.getSqlString(), true))));
   }
 
   /** Calls a public getter of a class that is not public. A named query of JPA has none. */

@@ -56,6 +56,7 @@ class HibernateAssumptionsTests {
   private final List<Object> assigned = new ArrayList<>();
   private final List<Integer> dirty = new ArrayList<>();
   private final List<Object> statements = new ArrayList<>();
+  private final List<String> natives = new ArrayList<>();
 
   @AutoClose private final SessionFactoryImplementor factory = createFactory();
 
@@ -80,6 +81,9 @@ class HibernateAssumptionsTests {
                 new BootstrapServiceRegistryBuilder().applyIntegrator(new Adapters()).build())
             .addService(
                 SqmMultiTableMutationStrategyProvider.class, new RewritingStrategies(recording))
+            .addInitiator(
+                NativeStatements.initiator(
+                    (sql, values, _) -> natives.add(sql + " " + values.apply(0))))
             .applySetting("hibernate.connection.url", "jdbc:h2:mem:assumptions")
             .applySetting("hibernate.hbm2ddl.auto", "create-only")
             .applySetting("jakarta.persistence.validation.mode", "none")
@@ -141,6 +145,30 @@ class HibernateAssumptionsTests {
         .as(assumption(SelectiveQueryCache.class, "QueryKey has its SQL in this field"))
         .hasDeclaredFields("sqlQueryString");
     assertThat(SelectiveQueryCache.sql(key)).isEqualTo("select 1");
+  }
+
+  @Test
+  void executorsTellNativeStatementsFromOthers() {
+    natives.clear();
+    load(insert());
+
+    factory.inTransaction(
+        session -> {
+          session.createSelectionQuery("from Parcel", Parcel.class).list();
+          session
+              .createNativeQuery("select id from Parcel where id in :ids", Long.class)
+              .setParameter("ids", List.of(-1, -2))
+              .list();
+          session
+              .createNativeMutationQuery("delete from {h-schema}Parcel where id = ?1")
+              .setParameter(1, -3)
+              .executeUpdate();
+        });
+
+    assertThat(natives)
+        .as(assumption(NativeStatements.class, "the executors of JdbcServices see native SQL"))
+        .containsExactly(
+            "select id from Parcel where id in (?,?) -1", "delete from Parcel where id = ? -3");
   }
 
   @Test

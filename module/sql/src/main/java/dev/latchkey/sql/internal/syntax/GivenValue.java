@@ -2,7 +2,7 @@ package dev.latchkey.sql.internal.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,7 +34,13 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
     COMPARED,
     /** It is a pattern for the column. */
     MATCHED,
-    ASSIGNED
+    /** It replaces the value of an existing row. */
+    ASSIGNED,
+    INSERTED;
+
+    public boolean writes() {
+      return this == ASSIGNED || this == INSERTED;
+    }
   }
 
   /** Returns the values that an expression may result in, as far as they are given. */
@@ -52,18 +58,17 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
   }
 
   /**
-   * Returns the texts that a statement tests a parameter for. They stand for no value, as in {@code
-   * :email = '' or email = :email} and in {@code nullif(:email, '')}.
+   * Returns the parameters that a statement tests for a text, each with its text. That text means
+   * no value, as in {@code :email = '' or email = :email} and in {@code nullif(:email, '')}.
    */
-  public static Set<String> textsForNone(Sql statement, Token parameter) {
+  public static Map<Token, String> textsForNone(Sql statement) {
     return statement
         .sequences()
         .flatMap(GivenValue::equations)
-        .filter(it -> !parameter.is("?") && reads(it.get(0), name -> name.is(parameter.text())))
-        .map(it -> it.get(1).at(0))
-        .filter(it -> it.kind() == Token.Kind.LITERAL)
-        .map(Token::name)
-        .collect(Collectors.toUnmodifiableSet());
+        .map(it -> Map.entry(bare(it.get(0)), it.get(1).at(0)))
+        .filter(it -> it.getKey().kind() == Token.Kind.PARAMETER)
+        .filter(it -> it.getValue().kind() == Token.Kind.LITERAL)
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().name(), (one, _) -> one));
   }
 
   /** Returns the pairs of operands that a sequence tests for equality. */
@@ -96,11 +101,11 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
     Sql right = comparison.before(comparison.indexOf("escape")).from(at + 1);
     Purpose purpose = comparison.at(at).is(PATTERNS) ? Purpose.MATCHED : Purpose.COMPARED;
     List<GivenValue> values = new ArrayList<>();
-    if (reads(left, isColumn)) {
+    if (isColumn.test(bare(left))) {
       values.addAll(in(right, purpose));
     }
-    if (alternatives(right.unwrapped()).stream().anyMatch(each -> reads(each, isColumn))
-        || reads(right, isColumn)) {
+    if (alternatives(right.unwrapped()).stream().map(GivenValue::bare).anyMatch(isColumn)
+        || isColumn.test(bare(right))) {
       values.addAll(in(left, purpose));
     }
     return values;
@@ -113,12 +118,10 @@ public record GivenValue(Purpose purpose, List<Token> parts) {
         || (word.is("from") && sql.at(index - 1).is("distinct"));
   }
 
-  /** Returns whether an expression is the column, perhaps in another case or with a fallback. */
-  private static boolean reads(Sql expression, Predicate<Token> isColumn) {
+  /** Returns the token that an expression is, perhaps in another case or with a fallback. */
+  private static Token bare(Sql expression) {
     Sql value = withoutTextFunctions(expression);
-    return value.isCallOf(FALLBACKS)
-        ? reads(value.inside(1).split(",").get(0), isColumn)
-        : isColumn.test(value.only());
+    return value.isCallOf(FALLBACKS) ? bare(value.inside(1).split(",").getFirst()) : value.only();
   }
 
   private static Sql withoutTextFunctions(Sql expression) {

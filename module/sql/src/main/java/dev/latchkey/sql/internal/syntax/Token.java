@@ -31,6 +31,10 @@ public record Token(Kind kind, int start, String text, List<String> parts, List<
     GROUP
   }
 
+  static Token named(String name) {
+    return new Token(Kind.NAME, 0, name, List.of(name), List.of());
+  }
+
   /** Whether the token is one of these keywords or symbols. A quoted name is never a keyword. */
   public boolean is(String... words) {
     for (String word : words) {

@@ -76,7 +76,8 @@ record Catalog(Comparison comparison) {
     Blueprint blueprint = shop.blueprint();
     session
         .createNativeMutationQuery(
-            blueprint.sql("insert into {table} (id, deleted, {email}) values (0, false, 'a@b')"))
+            blueprint.sql(
+                "insert into {table} (id, deleted, {email}) values (0, false, 'a@b') /* ciphertext */"))
         .executeUpdate();
     return session
         .createNativeQuery(blueprint.sql("select note from {table} where id = 0"), String.class)

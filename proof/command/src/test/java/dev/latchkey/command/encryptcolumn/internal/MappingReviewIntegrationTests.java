@@ -127,7 +127,11 @@ class MappingReviewIntegrationTests {
 
     assertThat(EncryptedAttributes.in(List.of(project(model)), new StandardEnvironment()))
         .flatMap(
-            each -> Stream.concat(each.review().lines(), each.refusedMethods().stream()).toList())
+            each ->
+                Stream.concat(
+                        each.review().lines(),
+                        each.brokenMethods().stream().map(it -> it.sentence()))
+                    .toList())
         .contains("NaturalIdTests will stop working where it loads Account by its natural ID")
         .anyMatch(line -> line.startsWith("Not examined: @Formula in WithFormula"));
   }

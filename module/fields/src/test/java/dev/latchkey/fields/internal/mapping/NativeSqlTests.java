@@ -3,11 +3,11 @@ package dev.latchkey.fields.internal.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.internal.mapping.Searchable.Use;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MethodUsesTests {
+class NativeSqlTests {
 
   @ParameterizedTest
   @CsvSource(
@@ -20,21 +20,28 @@ class MethodUsesTests {
           SQL_SELECT ¦ select * from account
           SQL_SELECT ¦ select name from guest union all select email from account
           SQL_SELECT ¦ select email from account where email_index in :indexes
-          SQL ¦ select count(*) from account where lower(email) = :#{#user.email}
+          SQL_COMPARE ¦ select count(*) from account where lower(email) = :#{#user.email}
           SQL ¦ select id from account order by email
           SQL ¦ with a as (select email from account) select * from a
-          SQL ¦ delete from account a where a.email = ?
+          SQL_COMPARE ¦ delete from account a where a.email = ?
+          SQL_COMPARE ¦ select id from account where email not in ('', 'n/a')
+          SQL ¦ select count(*) from account where email <> ''
+          SQL ¦ select count(*) from account where coalesce(trim(email), '') = ''
+          SQL ¦ delete from account where email = ''
+          SQL ¦ insert into account (id) values (?) returning email
+          SQL_ASSIGN ¦ update account set email = ''
+          SQL_WRITE ¦ update account set email = 'lk:AQ'
           SQL ¦ update account set name = ? where id = ? returning email
           SQL ¦ insert into archive (email) select email from account
-          SQL_WRITE ¦ update account set email = :email where id = :id
-          SQL_WRITE ¦ update account a set a.name = ?, a.email = 'erased'
-          SQL_WRITE ¦ insert into account (id, email) values (?, ?) on conflict do nothing
+          SQL_ASSIGN ¦ update account set email = :email where id = :id
+          SQL_ASSIGN ¦ update account a set a.name = ?, a.email = 'erased'
+          SQL_ASSIGN ¦ insert into account (id, email) values (?, ?) on conflict do nothing
           SQL_WRITE ¦ insert into account(id, email) select id, name from guest
           SQL_WRITE ¦ insert ignore into account values (?, ?)
-          SQL_WRITE ¦ merge into account using guest g on 1 = 1 when matched then update set email = ?
-          SQL_WRITE ¦ update account set email = ?, email_index = null where email_index = ?
-          SQL_WRITE ¦ update visit v join account a on a.id = v.id set a.email = ? where v.id = ?
-          SQL_WRITE ¦ update low_priority ignore account set email = ?
+          SQL_ASSIGN ¦ merge into account using guest g on 1 = 1 when matched then update set email = ?
+          SQL_ASSIGN ¦ update account set email = ?, email_index = null where email_index = ?
+          SQL_ASSIGN ¦ update visit v join account a on a.id = v.id set a.email = ? where v.id = ?
+          SQL_ASSIGN ¦ update low_priority ignore account set email = ?
           ¦ update account set email = ?, email_index = ? where id = ?
           SQL_CLEAR ¦ update account set email = null where id = ?
           ¦ update account set email = null, email_index = null where id = ?
@@ -47,8 +54,8 @@ class MethodUsesTests {
           ¦ select /* ciphertext */ email from account
           """)
   void findsWhatSqlDoesWithAColumn(Use use, String sql) {
-    assertThat(MethodUses.inSql(sql, "account", "email", "email_index", column -> true))
-        .containsExactlyElementsOf(Stream.ofNullable(use).toList());
+    assertThat(NativeSql.of(sql).use("account", "email", "email_index", _ -> true))
+        .isEqualTo(Optional.ofNullable(use));
   }
 
   @ParameterizedTest
@@ -69,6 +76,6 @@ class MethodUsesTests {
           false ¦ delete from account where i = ?
           """)
   void findsSqlThatWritesAnIndexWithoutItsNextColumn(boolean omits, String sql) {
-    assertThat(MethodUses.omitsNextColumn(sql, "account", "i", "n")).isEqualTo(omits);
+    assertThat(NativeSql.of(sql).omitsNextColumn("account", "i", "n")).isEqualTo(omits);
   }
 }

@@ -4,15 +4,15 @@ import dev.latchkey.sql.internal.syntax.GivenValue.Purpose;
 import dev.latchkey.sql.internal.syntax.Select.Source;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the parameters and literals that a statement certainly compares with one column of one
- * table, or assigns to that column. What is not recognized, or may mean another column, is left
- * out.
+ * Follows one column of one table through statements, and collects where they certainly read it,
+ * write it, or compare it. What is not recognized, or may mean another column, is left out.
  */
-public final class GivenValues {
+public final class ColumnAccesses {
 
   /** The words between the comparisons of an expression. */
   private static final String[] SEPARATORS = {
@@ -32,19 +32,42 @@ public final class GivenValues {
   };
 
   private final List<GivenValue> found = new ArrayList<>();
+  private final List<Sql> written = new ArrayList<>();
+  private final IntSupplier position;
+  private boolean isRead;
 
-  private GivenValues() {}
+  private ColumnAccesses(IntSupplier position) {
+    this.position = position;
+  }
 
   /**
-   * Returns the given values of a column in any number of statements.
+   * Reads any number of statements.
    *
    * @param isTable whether a name of a table is certainly that of the column's table
+   * @param position returns the column's place in its table, from 0, or -1 if that is unknown. Only
+   *     an insert without a list of columns asks for it
    */
-  public static List<GivenValue> of(Sql statements, Predicate<Token> isTable, String column) {
-    GivenValues values = new GivenValues();
-    Scope scope = new Scope(column, isTable, token -> false, /* bindsToRow= */ false);
-    statements.split(";").forEach(each -> values.statement(each, scope));
-    return List.copyOf(values.found);
+  public static ColumnAccesses of(
+      Sql statements, Predicate<Token> isTable, String column, IntSupplier position) {
+    ColumnAccesses accesses = new ColumnAccesses(position);
+    Scope scope = new Scope(column, isTable, _ -> false, /* bindsToRow= */ false);
+    statements.split(";").forEach(each -> accesses.statement(each, scope));
+    return accesses;
+  }
+
+  /** Returns the parameters and literals that are compared with the column, or written to it. */
+  public List<GivenValue> given() {
+    return List.copyOf(found);
+  }
+
+  /** Returns the expression of each write, or the whole row if its part is unknown. */
+  public List<Sql> written() {
+    return List.copyOf(written);
+  }
+
+  /** Returns whether an expression uses the column, other than to test it for null. */
+  public boolean isRead() {
+    return isRead;
   }
 
   private void statement(Sql whole, Scope scope) {
@@ -88,7 +111,8 @@ public final class GivenValues {
         sql.indexes(i -> i > set && i < where && sql.at(i).is("from")).stream()
             .findFirst()
             .orElse(where);
-    List<Source> targets = Select.sources(sql.before(set).from(sql.at(0).is("ignore") ? 1 : 0));
+    int first = sql.indexes(i -> i < set && sql.at(i).is("low_priority", "ignore")).size();
+    List<Source> targets = Select.sources(sql.before(set).from(first));
     List<Source> sources = new ArrayList<>(targets);
     if (from < where) {
       sources.addAll(Select.sources(sql.before(where).from(from + 1)));
@@ -116,7 +140,7 @@ public final class GivenValues {
                 i ->
                     i > 0
                         && (sql.at(i).isGroup()
-                            || sql.at(i).is("using", "set", "select", "values")))
+                            || sql.at(i).is("using", "set", "select", "values", "key")))
             .stream()
             .findFirst()
             .orElse(sql.size());
@@ -134,7 +158,7 @@ public final class GivenValues {
                 sql.at(i).is("insert", "set", "update", "when", "returning")
                     || (sql.at(i).is("on") && sql.at(i + 1).is("conflict", "duplicate")));
     List<Sql> parts = sql.splitAt(starts);
-    rows(parts.get(0).from(head), target, outer);
+    rows(parts.get(0).from(sql.at(head).is("key") ? head + 2 : head), target, outer);
     for (int i = 0; i < starts.size(); i++) {
       Sql part = parts.get(i + 1);
       if (sql.at(starts.get(i)).is("insert")) {
@@ -142,14 +166,16 @@ public final class GivenValues {
       } else if (sql.at(starts.get(i)).is("set", "update")) {
         assignments(part.before(part.indexOf("where")), target, scope);
         expression(part.from(part.indexOf("where")), scope);
+      } else if (sql.at(starts.get(i)).is("returning")) {
+        expression(part, scope);
       }
     }
   }
 
   /** Reads a list of columns, and the rows or the query that follow it. */
   private void rows(Sql sql, Scope target, Scope scope) {
-    Sql columns = sql.inside(0);
-    Sql query = sql.from(sql.at(0).isGroup() ? 1 : 0);
+    Sql query = sql.from(sql.at(0).isGroup() && !sql.isQuery() ? 1 : 0);
+    Sql columns = query.size() < sql.size() ? sql.inside(0) : sql.before(0);
     if (query.isQuery()) {
       statement(query, scope);
       for (Sql branch : Select.branches(query)) {
@@ -166,17 +192,36 @@ public final class GivenValues {
   }
 
   private void row(Sql columns, List<Sql> values, Scope target) {
-    List<Sql> names = columns.split(",");
-    for (int i = 0; names.size() == values.size() && i < names.size(); i++) {
-      if (target.isColumn().test(names.get(i).only())) {
-        found.addAll(GivenValue.in(values.get(i), Purpose.ASSIGNED));
-      }
+    Sql first = values.getFirst();
+    if (first.isEmpty() || !target.isColumn().test(Token.named(target.column()))) {
+      return;
+    }
+    int at =
+        columns.isEmpty()
+            ? position.getAsInt()
+            : columns.split(",").stream()
+                .map(each -> target.isColumn().test(each.only()))
+                .toList()
+                .indexOf(true);
+    if (at < 0 && !columns.isEmpty()) {
+      return;
+    }
+    if (at < 0
+        || values.stream().anyMatch(each -> each.only().is("*") || each.only().isNamed("*"))) {
+      written.add(
+          new Sql(first.source(), values.stream().flatMap(it -> it.tokens().stream()).toList()));
+    } else if (at < values.size()) {
+      write(values.get(at), Purpose.INSERTED);
     }
   }
 
+  private void write(Sql value, Purpose purpose) {
+    written.add(value);
+    found.addAll(GivenValue.in(value, purpose));
+  }
+
   private void assignments(Sql list, Scope target, Scope scope) {
-    Assignments.in(list, target.isColumn())
-        .forEach(each -> found.addAll(GivenValue.in(each, Purpose.ASSIGNED)));
+    Assignments.in(list, target.isColumn()).forEach(each -> write(each, Purpose.ASSIGNED));
     list.split(",").forEach(each -> expression(each.from(2), scope));
   }
 
@@ -191,9 +236,14 @@ public final class GivenValues {
       found.addAll(
           GivenValue.comparedIn(each.from(each.at(0).is("not") ? 1 : 0), scope.isColumn()));
     }
-    IntStream.range(0, sql.size())
-        .filter(i -> sql.at(i).isGroup())
-        .forEach(i -> expression(sql.inside(i), scope));
+    for (int i = 0; i < sql.size(); i++) {
+      boolean isNullTest =
+          sql.at(i + 1).is("is") && sql.at(sql.at(i + 2).is("not") ? i + 3 : i + 2).is("null");
+      isRead |= scope.isColumn().test(sql.at(i)) && !isNullTest;
+      if (sql.at(i).isGroup()) {
+        expression(sql.inside(i), scope);
+      }
+    }
   }
 
   /** Returns the scope inside of a statement, after it has read the statement's sources. */

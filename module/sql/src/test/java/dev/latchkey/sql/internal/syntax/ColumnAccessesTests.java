@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class GivenValuesTests {
+class ColumnAccessesTests {
 
   @ParameterizedTest
   @CsvSource(
@@ -54,15 +54,19 @@ class GivenValuesTests {
     update orders o join customer c on o.c = c.id set c.email = :a                   => ASSIGNED :a
     update lead set email = :b from customer c where c.email = :a                    => COMPARED :a
     update lead set c = (select id from customer where email = :a)                   => COMPARED :a
-    insert into customer (id, email) values (1, :a), (2, lower(:b)) returning id     => ASSIGNED :a, ASSIGNED :b
+    insert into customer (id, email) values (1, :a), (2, lower(:b)) returning id     => INSERTED :a, INSERTED :b
     insert ignore into customer set email = :a                                       => ASSIGNED :a
-    insert into customer (id, email) select 1, :a from lead where email = :b         => ASSIGNED :a
+    insert into customer (id, email) select 1, :a from lead where email = :b         => INSERTED :a
     insert into customer (id) values (1) on conflict (id) do update set email = :a   => ASSIGNED :a
     insert into customer (id) values (1) on duplicate key update email = :a          => ASSIGNED :a
     insert into lead (email) select :b from customer where email = :a                => COMPARED :a
-    merge into customer (id, email) key (id) values (1, :a)                          => ASSIGNED :a
+    merge into customer (id, email) key (id) values (1, :a)                          => INSERTED :a
     merge into customer c using lead l on c.email = :a when matched then delete      => COMPARED :a
-    merge into customer using lead on 1 = 1 when matched then update set email = :a when not matched then insert (email) values (:b) => ASSIGNED :a, ASSIGNED :b
+    merge into customer using lead on 1 = 1 when matched then update set email = :a when not matched then insert (email) values (:b) => ASSIGNED :a, INSERTED :b
+    insert into customer values (1, :a, :b), (2, 'b', :c)                            => INSERTED :a, INSERTED 'b'
+    insert into customer (select 1, :a from lead)                                    => INSERTED :a
+    merge into customer key (id) values (1, :a)                                      => INSERTED :a
+    update low_priority ignore customer set email = :a                               => ASSIGNED :a
     """)
   void findsWhatIsCertainlyComparedOrAssigned(String sql, String values) {
     assertThat(found(sql)).isEqualTo(values);
@@ -86,7 +90,10 @@ class GivenValuesTests {
         "insert into customer (id, email) select id, email from archive where email = :a",
         "insert into archive (id, email) select id, email from customer where id = :a",
         "insert into lead (email) values (:a) on conflict (email) do update set email = :a",
-        "insert into customer values (1, :a)",
+        "insert into customer values (:a)",
+        "insert into customer default values",
+        "insert into customer select l.*, :a from lead l",
+        "insert into lead values (1, :a)",
         "update customer set email = null, name = :a where id = :b",
         "update customer set email = (select email from archive where id = :a)",
         "update lead set email = :a from customer c where c.id = lead.c",
@@ -106,7 +113,9 @@ class GivenValuesTests {
   }
 
   private static String found(String sql) {
-    return GivenValues.of(Sql.read(sql).orElseThrow(), it -> it.isNamed("customer"), "email")
+    return ColumnAccesses.of(
+            Sql.read(sql).orElseThrow(), it -> it.isNamed("customer"), "email", () -> 1)
+        .given()
         .stream()
         .map(
             it ->

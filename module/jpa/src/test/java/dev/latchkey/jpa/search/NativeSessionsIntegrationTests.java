@@ -1,0 +1,209 @@
+package dev.latchkey.jpa.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.jpa.Application;
+import dev.latchkey.jpa.Database;
+import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.jpa.Entities;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import org.hibernate.query.NativeQuery;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** The native SQL of a session gives the result of a plain twin, or is refused before it runs. */
+class NativeSessionsIntegrationTests {
+
+  private static final String ANN = "ann@example.org";
+
+  private static final String BY_EMAIL = "select id from patron where id > ?2 and email = ?1";
+
+  /** Each call affects or finds one row if it is given the stored text of the first row. */
+  private static final List<BiFunction<Session, String, Number>> GIVING =
+      List.of(
+          (it, email) -> query(it, BY_EMAIL, email, 0).getSingleResult(),
+          (it, email) -> query(it, BY_EMAIL, email, 0).getResultCount(),
+          (it, email) -> {
+            try (Stream<Long> ids = query(it, BY_EMAIL, email, 0).getResultStream()) {
+              return ids.count();
+            }
+          },
+          (it, email) ->
+              query(
+                      it,
+                      "select id from patron where id in ?1 and email in ?2",
+                      List.of(1, 2, 3),
+                      List.of("lk:AQ", email))
+                  .getSingleResult(),
+          (it, email) -> update(it, "delete from patron where email = ?", email),
+          (it, email) ->
+              update(it, "update {h-schema}patron set email = ?2 where id = ?1", 1, email),
+          (it, email) ->
+              update(it, "insert into patron (id, email) values (7, '%s')".formatted(email)),
+          (it, email) -> update(it, "insert into patron values (?, ?, ?)", "Bob", email, 7),
+          (it, email) ->
+              it.createNamedMutationQuery("Patron.erase")
+                  .setParameter("email", email)
+                  .executeUpdate());
+
+  private static final List<Function<Session, Number>> HEALTHY =
+      List.of(
+          it -> query(it, "select count(*) from patron where email <> ''").getSingleResult(),
+          it ->
+              query(it, "select id from patron where name = ?1 and email is not null", "Ann")
+                  .getSingleResult(),
+          it ->
+              query(it, "select id from patron where ?1 = '' or email = ?1", "").getSingleResult(),
+          it -> update(it, "update patron set name = ?, email = null", "Anna"),
+          it -> update(it, "insert into patron values ('Bob', null, 7)"),
+          it -> update(it, "insert into prospect values (?, ?)", 7, ANN));
+
+  @Entity(name = "patron")
+  static class Patron {
+    @Id long id = 1;
+    String name = "Ann";
+
+    @Encrypted("customers")
+    @Nullable String email = ANN;
+  }
+
+  @Entity(name = "patron")
+  static class PlainPatron {
+    @Id long id = 1;
+    String name = "Ann";
+    @Nullable String email = ANN;
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  void refusesExactlyTheCallsThatGivePlaintext(Database database) {
+    Application.run(
+        application(schema(database), PlainPatron.class),
+        twin -> {
+          twin.save(new PlainPatron());
+          GIVING.forEach(call -> assertThat(attempt(twin, it -> call.apply(it, ANN))).isOne());
+          HEALTHY.forEach(call -> assertThat(attempt(twin, call)).isOne());
+        });
+    Schema schema = schema(database);
+    Application.run(
+        application(schema, Patron.class),
+        application -> {
+          application.save(new Patron());
+          String stored = schema.text("select email from patron");
+          String own =
+              schema.text(
+                  database == Database.MARIADB ? "select database()" : "select current_schema");
+
+          for (BiFunction<Session, String, Number> call : GIVING) {
+            assertThat(attempt(application, it -> call.apply(it, stored))).isOne();
+            assertRefused(application, it -> call.apply(it, ANN));
+          }
+          assertRefused(
+              application,
+              it -> update(it, "delete from %s.patron where email = ?".formatted(own), ANN));
+          assertRefused(application, it -> update(it, "update patron set email = ''"));
+          HEALTHY.forEach(call -> assertThat(attempt(application, call)).isOne());
+          assertThat(
+                  attempt(
+                      application,
+                      it -> update(it, "update patron set email = ? /* ciphertext */", ANN)))
+              .isOne();
+        });
+  }
+
+  @Test
+  void leavesATableOfTheSameNameInAnotherSchemaAlone() {
+    Schema schema =
+        schema(Database.H2)
+            .execute("create schema archive", "create table archive.patron (email text)");
+    Application.run(
+        application(schema, Patron.class),
+        application ->
+            assertThat(
+                    attempt(
+                        application,
+                        it -> update(it, "insert into archive.patron values (?)", ANN)))
+                .isOne());
+  }
+
+  @Test
+  void insertsSeedDataOnlyIfAllColumnsAcceptPlaintext() {
+    Function<Session, Number> seed =
+        it -> update(it, "insert into patron values ('Ann', ?, 1)", ANN);
+    Application.run(
+        application(schema(Database.H2), Patron.class)
+            .withPropertyValues("latchkey.fields.plaintext.patron.email=accept"),
+        application -> assertRefused(application, seed));
+    Application.run(
+        application(schema(Database.H2), Patron.class)
+            .withPropertyValues("latchkey.fields.accept-plaintext=true"),
+        application -> {
+          application.inTransaction(it -> assertThat(seed.apply(it)).isEqualTo(1));
+
+          assertThat(application.find(Patron.class, 1L).email).isEqualTo(ANN);
+          assertRefused(application, it -> update(it, "delete from patron where email = ?", ANN));
+          assertRefused(application, it -> update(it, "update patron set email = ?", ANN));
+        });
+  }
+
+  private static void assertRefused(Application application, Function<Session, Number> call) {
+    assertThatThrownBy(() -> attempt(application, call))
+        .isInstanceOf(LatchkeyException.class)
+        .hasMessageContaining("Patron.email is encrypted")
+        .hasMessageNotContaining(ANN);
+  }
+
+  /** Returns the result of a call, and rolls back its changes. */
+  private static long attempt(Application application, Function<Session, Number> call) {
+    try (Session session = application.factory().openSession()) {
+      session.beginTransaction();
+      try {
+        return call.apply(session).longValue();
+      } finally {
+        session.getTransaction().rollback();
+      }
+    }
+  }
+
+  private static int update(Session session, String sql, Object... values) {
+    return query(session, sql, values).executeUpdate();
+  }
+
+  private static NativeQuery<Long> query(Session session, String sql, Object... values) {
+    NativeQuery<Long> query = session.createNativeQuery(sql, Long.class);
+    for (int i = 0; i < values.length; i++) {
+      query.setParameter(i + 1, values[i]);
+    }
+    return query;
+  }
+
+  /** The order of the columns is not that of the mapping. */
+  private static Schema schema(Database database) {
+    return database
+        .create()
+        .execute(
+            "create table patron (name varchar(20), email varchar(500), id bigint primary key)",
+            "create table prospect (id bigint primary key, email varchar(500))");
+  }
+
+  private static ApplicationContextRunner application(Schema schema, Class<?> entity) {
+    return Entities.with(entity)
+        .withPropertyValues(
+            "spring.jpa.hibernate.ddl-auto=none",
+            "spring.jpa.mapping-resources=patron-queries.xml",
+            "spring.datasource.url=" + schema.url(),
+            "spring.datasource.username=" + schema.user());
+  }
+}
