@@ -2,6 +2,7 @@ package dev.latchkey.datajdbc;
 
 import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
+import dev.latchkey.fields.internal.mapping.GeneratedRepositories;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.ReencryptionSource;
@@ -12,6 +13,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.data.relational.RelationalManagedTypes;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
 
 /**
@@ -40,6 +42,13 @@ public final class EncryptedAggregatesAutoConfiguration {
   @Bean
   static SqlMethods latchkeySqlMethods(EncryptingConverter converter) {
     return new SqlMethods(converter.names());
+  }
+
+  @Bean
+  static GeneratedRepositories latchkeyGeneratedJdbcRepositories(
+      ObjectProvider<RelationalManagedTypes> entities) {
+    return new GeneratedRepositories(
+        "jdbc", () -> entities.stream().flatMap(each -> each.toList().stream()));
   }
 
   @Bean

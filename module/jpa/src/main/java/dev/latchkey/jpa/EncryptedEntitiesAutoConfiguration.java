@@ -5,6 +5,7 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.internal.EncryptedTypes;
+import dev.latchkey.fields.internal.mapping.GeneratedRepositories;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
@@ -28,8 +29,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.io.ResourceLoader;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.util.ClassUtils;
 
 /**
  * Auto-configuration of {@code @Encrypted} attributes of JPA entities.
@@ -105,6 +109,17 @@ public final class EncryptedEntitiesAutoConfiguration {
     static RepositoryMethods latchkeyRepositoryMethods(
         ObjectProvider<EncryptedEntitiesAutoConfiguration> entities) {
       return new RepositoryMethods(() -> entities.getObject().factories);
+    }
+
+    @Bean
+    static GeneratedRepositories latchkeyGeneratedJpaRepositories(
+        ObjectProvider<PersistenceManagedTypes> entities, ResourceLoader classes) {
+      return new GeneratedRepositories(
+          "jpa",
+          () ->
+              entities.stream()
+                  .flatMap(each -> each.getManagedClassNames().stream())
+                  .map(each -> ClassUtils.resolveClassName(each, classes.getClassLoader())));
     }
   }
 }

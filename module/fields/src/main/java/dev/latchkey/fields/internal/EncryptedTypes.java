@@ -42,7 +42,6 @@ public interface EncryptedTypes {
         "Hibernate has no keysets for @Encrypted attributes",
         "Add the dependency dev.latchkey:latchkey-jpa. If you define an EntityManagerFactory"
             + " yourself, apply all HibernatePropertiesCustomizer beans to its properties."
-            + " For ahead-of-time processing, set spring.aot.jpa.repositories.enabled=false."
             + " Do not set latchkey.enabled=false. "
             + InMemory.INSTEAD_OF_DISABLING);
   }

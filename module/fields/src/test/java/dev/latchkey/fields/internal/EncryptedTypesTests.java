@@ -13,10 +13,7 @@ final class EncryptedTypesTests {
     try (StandardServiceRegistry services = new StandardServiceRegistryBuilder().build()) {
       assertThatThrownBy(() -> EncryptedTypes.of(services))
           .asString()
-          .contains(
-              "latchkey-jpa",
-              "HibernatePropertiesCustomizer",
-              "spring.aot.jpa.repositories.enabled=false");
+          .contains("latchkey-jpa", "HibernatePropertiesCustomizer", "latchkey.enabled=false");
     }
   }
 }
