@@ -22,7 +22,8 @@ def application(jar: Path, directory: Path) -> Iterator[str]:
     port, log = home / "application.port", directory / "log"
     port.unlink(missing_ok=True)
     store = [f"--latchkey.store.file.directory={home.resolve() / '.latchkey'}", f"--latchkey.store.file.key={directory / 'key'}"]
-    command = ["java", "-jar", str(jar), *store]
+    # A store below the temporary directory needs no line that only newer releases know.
+    command = ["java", f"-Djava.io.tmpdir={directory.resolve()}", "-jar", str(jar), *store]
     with log.open("ab") as output, subprocess.Popen(command, cwd=home, stdout=output, stderr=output) as process:
         try:
             deadline = time.monotonic() + 120

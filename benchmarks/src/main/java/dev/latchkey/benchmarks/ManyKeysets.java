@@ -58,7 +58,7 @@ public final class ManyKeysets {
   private static long millis(Map<String, Object> store, int keysets) {
     Map<String, Object> properties = new HashMap<>(store);
     properties.put("spring.application.name", "shop" + keysets);
-    properties.put("latchkey.owner", "shop" + keysets);
+    properties.put("latchkey.store.create-keys-at", "anywhere");
     for (int i = 0; i < keysets; i++) {
       properties.put("latchkey.keysets.k" + i + ".template", "AES256_GCM");
     }

@@ -132,6 +132,7 @@ public final class Signatures {
         .run(
             "--spring.application.name=shop",
             "--latchkey.owner=shop",
+            "--latchkey.store.create-keys-at=anywhere",
             "--latchkey.vault.uri=" + server.uri(),
             "--latchkey.vault.token=" + server.rootToken(),
             "--latchkey.keysets.local.template=ECDSA_P256",

@@ -3,7 +3,7 @@ package dev.latchkey.action.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.ProcessPurpose;
-import dev.latchkey.property.internal.TrainingSigns;
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

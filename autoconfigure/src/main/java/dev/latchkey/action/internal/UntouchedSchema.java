@@ -1,7 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.backup.internal.DatabaseAddress;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -65,7 +65,7 @@ final class UntouchedSchema implements BeanPostProcessor {
   /** Protects the databases of a context, unless it runs in development. */
   static UntouchedSchema protect(ConfigurableApplicationContext context) {
     UntouchedSchema schema = new UntouchedSchema(context);
-    if (!Development.isActive(context.getEnvironment())) {
+    if (!ProcessKind.usesDevelopersStore(context.getEnvironment())) {
       context.getBeanFactory().addBeanPostProcessor(schema);
       schema.overrideProperties(); // a lookup can open the store before any bean exists
       context.addBeanFactoryPostProcessor(beans -> schema.overrideProperties());

@@ -6,7 +6,7 @@ import dev.latchkey.internal.Causes;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;
-import dev.latchkey.property.internal.StoreSelection;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.AbsentSecretException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class MemoryStoreAdvice {
     if (InMemory.isTestWithAnyStore(known)) {
       boolean isOutOfReach =
           isOfStore
-              && StoreSelection.isIn(known)
+              && StoreChoice.isMadeIn(known)
               && causes.stream().anyMatch(MemoryStoreAdvice::blocksAccess);
       return !isInMemory && (isAbsent || isOutOfReach)
           ? "\n\n" + FOR_TESTS.formatted(profileSuffix(known))

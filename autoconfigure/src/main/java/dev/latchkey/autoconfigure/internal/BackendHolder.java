@@ -9,7 +9,7 @@ import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.property.internal.ProcessPurpose;
-import dev.latchkey.property.internal.StoreSelection;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
 import dev.latchkey.secret.rotating.internal.Polling;
@@ -100,7 +100,7 @@ public final class BackendHolder implements AutoCloseable {
   }
 
   private List<String> location() {
-    return StoreSelection.PROPERTIES.stream()
+    return StoreChoice.PROPERTIES.stream()
         .map(name -> new RawProperties(environment).resolve("${" + name + ":}"))
         .toList();
   }

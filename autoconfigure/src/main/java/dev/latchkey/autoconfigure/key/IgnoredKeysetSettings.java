@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.key;
 
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Create;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Keyset;
 import dev.latchkey.imports.internal.ImportFrom;
@@ -75,7 +76,7 @@ record IgnoredKeysetSettings(
     String own = STORE + "." + store;
     String otherKms = "it is for a KMS that latchkey.kms.type does not select. Remove it";
     List<String> effective =
-        new ArrayList<>(List.of(own, STORE + ".type", STORE + ".max-document-size"));
+        new ArrayList<>(List.of(own, STORE + ".type", STORE + ".max-document-size", FirstKeys.PROPERTY));
     effective.add(InMemory.SAME_KEYS); // for those tests of the application that are in memory
     if (KMS_IN_STORE.containsKey(kms)) {
       effective.add(KMS_IN_STORE.get(kms));

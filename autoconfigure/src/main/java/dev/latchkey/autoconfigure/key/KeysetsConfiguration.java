@@ -9,7 +9,7 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.backup.internal.BackupProperties;
 import dev.latchkey.backup.internal.Drill;
-import dev.latchkey.check.internal.DerivedOwner;
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.check.internal.NewKeysets;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
@@ -115,7 +115,9 @@ final class KeysetsConfiguration {
             .filter(each -> each.access().owns())
             .map(KeysetDefinition::id)
             .toList();
-    DerivedOwner.requireOwnKeysInStaging(opened.type(), () -> owned, environment);
+    if (!owned.isEmpty()) {
+      new FirstKeys(opened.type(), environment).requireOwnKeysInStaging();
+    }
     NewKeysets guard = new NewKeysets(environment, opened, owned);
     UnaryOperator<KeysetDefinition> firstKeys =
         keyset ->

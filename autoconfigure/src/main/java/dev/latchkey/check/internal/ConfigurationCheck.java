@@ -1,5 +1,7 @@
 package dev.latchkey.check.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.MissingKeyset;
 import dev.latchkey.internal.LostKeys;
@@ -16,7 +18,6 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.internal.InheritedStore;
-import dev.latchkey.store.internal.disk.Development;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,20 +107,17 @@ public final class ConfigurationCheck {
    * @throws LatchkeyException if its first startup would fail
    */
   public static Optional<String> deployment(ConfigurableEnvironment environment) {
-    if (!EffectiveProperty.existsBelow("latchkey.keysets", environment)) {
+    if (!EffectiveProperty.existsBelow("latchkey.keysets", environment)
+        || ProcessKind.expected(environment) != ProcessKind.SERVER) {
       return Optional.empty();
     }
-    if (!Development.usesEmbeddedStore(environment)) {
-      String type = EffectiveProperty.text("latchkey.store.type", environment);
-      DerivedOwner.requireOwnKeysInStaging(
-          type.isEmpty() ? "vault" : type, () -> owned(environment, true), environment);
-      return Optional.empty();
+    if (StoreChoice.in(environment).isEmbedded()) {
+      return EmbeddedDeployment.check(environment);
     }
-    if (Development.isPossible(environment)) {
-      return Optional.empty();
+    if (!ConfiguredPolicies.ownedKeysets(ConfiguredPolicies.withoutLookups(environment)).isEmpty()) {
+      FirstKeys.in(environment).requireOwnKeysInStaging();
     }
-    InheritedStore.refuseEmbedded(environment);
-    return EmbeddedDeployment.check(environment);
+    return Optional.empty();
   }
 
   /**

@@ -1,5 +1,8 @@
 package dev.latchkey.check.internal;
 
+import org.springframework.util.function.SingletonSupplier;
+import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -17,16 +20,32 @@ import java.util.Set;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Refuses to create a keyset next to keys that the application probably meant, or one that cannot
- * be opened again. It is asked only about an absent keyset, so other startups pay nothing.
- *
- * @param owned the configured keysets that the application owns
- * @see DerivedOwner
+ * Refuses to create an owner's first keyset without the lines of {@link FirstKeys}, and a keyset
+ * that cannot be opened again. It is asked only about an absent keyset, so other startups pay
+ * nothing.
  */
-public record NewKeysets(
-    ConfigurableEnvironment environment, Backend backend, List<KeysetId> owned) {
+public final class NewKeysets {
 
-  private static final String KMS = "latchkey.kms.type";
+  private final ConfigurableEnvironment environment;
+  private final Backend backend;
+  private final FirstKeys first;
+
+  /** Judged once, before this startup has imported or created any keyset. */
+  private final SingletonSupplier<Boolean> isRefused;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param owned the configured keysets that the application owns
+   */
+  public NewKeysets(ConfigurableEnvironment environment, Backend backend, List<KeysetId> owned) {
+    FirstKeys first = new FirstKeys(backend.type(), environment);
+    this.environment = environment;
+    this.backend = backend;
+    this.first = first;
+    this.isRefused =
+        SingletonSupplier.of(() -> !first.missingLines().isEmpty() && !hasKeysets(backend, owned));
+  }
 
   /** Returns an origin that calls {@link #requireSafe} before it supplies keys. */
   public KeysetOrigin guarding(KeysetOrigin origin, boolean isImported) {
@@ -52,39 +71,36 @@ public record NewKeysets(
    * @throws LatchkeyException if its creation would probably lose data
    */
   void requireSafe(KeysetId keyset, boolean isImported) {
-    if (backend.isInMemory() || InMemory.isTestWithAnyStore(environment)) {
-      return;
-    }
     requireLastingKms(keyset);
-    if (!isImported && DerivedOwner.owns(keyset, environment) && !hasKeysets(keyset.owner())) {
-      new DerivedOwner(keyset.owner(), environment)
-          .requireOnlyOwner(keyset.name(), listing().flatMap(it -> it.ownersOf(keyset.name())));
+    if (!isImported && isRefused.obtain()) {
+      throw first.refusal();
     }
   }
 
-  /** A test without Spring's test framework may throw its store away, even a server. */
+  /** A test may throw its store away, even a server. */
   private void requireLastingKms(KeysetId keyset) {
-    if (EffectiveProperty.text(KMS, environment).equalsIgnoreCase("memory")
-        && !BuildDirectory.hasTestsOfThisProcess()) {
+    if (!backend.isInMemory()
+        && StoreChoice.in(environment).kms().equals("memory")
+        && ProcessKind.of(environment) != ProcessKind.TEST) {
       throw new LatchkeyException(
           "Keyset %s could not be opened after a restart: its store lasts, but latchkey.kms.type is memory"
               .formatted(keyset.name()),
-          EffectiveProperty.withOrigin("Remove latchkey.kms.type=memory", KMS, environment)
+          EffectiveProperty.withOrigin("Remove latchkey.kms.type=memory", StoreChoice.KMS, environment)
               + ", or name a KMS that lasts, such as transit or master-key. For keys that may be lost"
               + " at each restart, also set latchkey.store.type=memory. No keyset was created.");
     }
   }
 
-  /** An owner that has a keyset was not renamed, and may add further ones. */
-  private boolean hasKeysets(String owner) {
+  /**
+   * Returns whether a store shows a keyset of an owner, which may then add further ones.
+   *
+   * @param owned keysets of that owner, since not every store can be listed
+   */
+  public static boolean hasKeysets(Backend backend, List<KeysetId> owned) {
     return owned.stream().anyMatch(each -> backend.keysets().load(each).isPresent())
-        || listing().flatMap(it -> it.documentNames(owner)).orElse(List.of()).stream()
-            .anyMatch(name -> !name.contains("."));
-  }
-
-  private Optional<ListingKeysetStore> listing() {
-    return backend.keysets() instanceof ListingKeysetStore store
-        ? Optional.of(store)
-        : Optional.empty();
+        || (!owned.isEmpty()
+            && backend.keysets() instanceof ListingKeysetStore store
+            && store.documentNames(owned.getFirst().owner()).orElse(List.of()).stream()
+                .anyMatch(name -> !name.contains(".")));
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.store.internal;
 
+import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -58,42 +59,16 @@ class InheritedStoreTests {
 
   @Test
   void refusesTheMemoryStoreBelowAVariableExceptInATest() {
-    files("store.type=memory", "owner=shop");
+    environment.getPropertySources().addLast(file("main", "store.type=memory"));
     addressFromVariable();
-    assertThatThrownBy(() -> Backend.create(environment)).hasMessageContaining("vault.uri is set");
-
-    environment.getPropertySources().addLast(new MapPropertySource(InMemory.TEST_SOURCE, Map.of()));
     assertThatNoException().isThrownBy(() -> Backend.create(environment).close());
-  }
 
-  @Test
-  void refusesTheEmbeddedStoreOfDevelopersBelowTheAddressOfAServer() {
-    files("store.type=file store.file.directory=/home/me/keys", "vault.uri=ADDRESS");
-
-    assertThatThrownBy(() -> InheritedStore.refuseEmbedded(environment))
-        .isInstanceOfSatisfying(
-            LatchkeyException.class,
-            ex ->
-                assertThat(ex.action())
-                    .contains(
-                        "    latchkey.store.type=vault",
-                        "only its secrets from Vault, set latchkey.store.type=file"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "owner=shop,      store.type=file vault.uri=ADDRESS",
-    "store.type=file, store.file.directory=/var/lib vault.uri=ADDRESS"
-  })
-  void acceptsTheEmbeddedStoreOfAServerWithSecretsInVault(String main, String prod) {
-    files(main, prod);
-    assertThatNoException().isThrownBy(() -> InheritedStore.refuseEmbedded(environment));
-
-    addressFromVariable();
-    assertThatNoException().isThrownBy(() -> InheritedStore.refuseEmbedded(environment));
+    ProcessKind.SERVER.assumeIn(environment);
+    assertThatThrownBy(() -> Backend.create(environment)).hasMessageContaining("vault.uri is set");
   }
 
   private void files(String main, String prod) {
+    ProcessKind.SERVER.assumeIn(environment);
     environment.getPropertySources().addLast(file("prod", prod));
     environment.getPropertySources().addLast(file("main", main));
   }

@@ -1,5 +1,9 @@
 package dev.latchkey.command;
 
+import dev.latchkey.command.internal.MissingProviders;
+import java.util.Optional;
+import dev.latchkey.check.internal.FirstKeys;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.check.internal.ConfigurationCheck;
@@ -94,7 +98,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     project.requireApplication();
     ConfigurableEnvironment environment = project.readReferences();
-
+    ProcessKind.expected(environment).assumeIn(environment);
     namespace = project.applicationNamespace(environment);
     ConfiguredReferences references = NeededSecrets.in(project, environment).references();
     check(
@@ -233,6 +237,7 @@ final class CheckCommand implements Callable<Integer> {
                 : project.sealed(environment).open(project.advice());
         check(references, List.of(), project.sources(environment, source));
       }
+      withMissingLines(environment).map(FirstKeys::advice).ifPresent(warnings::add);
       warnings.forEach(each -> console.line("WARNING  %s", each));
       adviseOneCommand();
       throw new LatchkeyException(
@@ -285,9 +290,13 @@ final class CheckCommand implements Callable<Integer> {
     } catch (LatchkeyException ex) {
       hasDatabaseFailed = login.hasFailed();
       StoreTable table = new StoreTable(project.build(), environment);
-      if (ex instanceof MissingTableException
-          && !table.isCreatedAtStartup()
-          && !table.isInOtherDatabase()) {
+      boolean isEmpty = ex instanceof MissingTableException && !table.isInOtherDatabase();
+      Optional<FirstKeys> first = withMissingLines(environment);
+      first
+          .filter(_ -> isEmpty)
+          .map(FirstKeys::refusal)
+          .ifPresent(it -> report("deployment", String.valueOf(it.getMessage()), it.action()));
+      if (isEmpty && !table.isCreatedAtStartup()) {
         warnings.add(
             "%s, so startup fails unless a migration is waiting to create it.\n         %s"
                 .formatted(ex.getMessage(), ex.action().strip()));
@@ -296,9 +305,16 @@ final class CheckCommand implements Callable<Integer> {
       skip(
           (names.size() == 1 ? "keyset " : "keysets ") + String.join(", ", names),
           String.valueOf(ex.getMessage()),
-          "After the first deployment, check the keysets on a server with `java -jar app.jar --latchkey.action=status`.");
+          "After the first deployment, check the keysets on a server with `java -jar app.jar --latchkey.action=status`."
+              + first.filter(_ -> !isEmpty).map(it -> "\n" + it.advice()).orElse(""));
       return false;
     }
+  }
+
+  /** Only the server knows a place that depends on its working directory. */
+  private static Optional<FirstKeys> withMissingLines(ConfigurableEnvironment environment) {
+    return Optional.of(MissingProviders.firstKeysIn(environment))
+        .filter(it -> !it.isRelative() && !it.missingLines().isEmpty() && it.hasNewKeysets());
   }
 
   private void check(

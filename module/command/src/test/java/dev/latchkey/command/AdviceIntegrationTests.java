@@ -63,11 +63,13 @@ class AdviceIntegrationTests {
     project.resource(
         "application-prod.properties",
         """
+        latchkey.owner=%2$s
+        latchkey.store.create-keys-at=vault:%1$s/latchkey/%2$s
         spring.datasource.password=${vault@%1$s/db#password}
         mail.password=${vault@%1$s/mail#password}
         mail.key=${vault@%1$s/db#key}
         """
-            .formatted(kv));
+            .formatted(kv, name));
     server.post(kv + "/data/db", Map.of("data", Map.of("password", "Zk48qLp2")));
     String policy = server.policy("path \"%s/data/*\" { capabilities = [\"read\"] }".formatted(kv));
     Terminal application = with(server.token(policy));

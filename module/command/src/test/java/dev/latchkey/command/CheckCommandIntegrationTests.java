@@ -378,8 +378,9 @@ class CheckCommandIntegrationTests {
         latchkey.owner: shop
         spring.profiles.active: login
         latchkey.vault.uri: %s
-        latchkey.store.vault.mount: %s
-        latchkey.store.vault.transit-mount: %s
+        latchkey.store.vault.mount: %2$s
+        latchkey.store.vault.transit-mount: %3$s
+        latchkey.store.create-keys-at: vault:%2$s/latchkey/shop
         ---
         """;
     Files.writeString(

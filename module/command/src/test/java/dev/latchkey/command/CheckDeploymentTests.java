@@ -37,23 +37,24 @@ class CheckDeploymentTests {
   }
 
   @Test
-  void reportsARename() {
+  void reportsTheLineThatAServerLacksOnlyIfItHasNoKeys() {
+    project.resource("application-prod.properties", "latchkey.store.type=file");
+    assertThat(check("prod").code()).isZero();
+
     main("spring.application.name=shop-api");
+    Run check = check("prod");
 
-    Run check = check("local");
-
-    assertThat(check.out()).contains("PROBLEM  keyset orders", "    latchkey.owner=shop");
+    assertThat(check.out()).contains("PROBLEM  keyset orders", "    latchkey.store.create-keys-at=file:");
     assertThat(check.code()).isOne();
+    assertThat(check("local").out()).contains("No problems");
   }
 
   @Test
-  void reportsTheEmbeddedStoreOfDevelopersInADeploymentOnVault() {
-    project.resource("application-prod.properties", VAULT);
+  void namesTheLineWhenItCannotAskTheStore() {
+    project.resource("application-prod.properties", "latchkey.store.type=jdbc\nlatchkey.kms.type=master-key");
 
-    Run check = check("local,prod");
-
-    assertThat(check.out()).contains("PROBLEM  deployment", "    latchkey.store.type=vault");
-    assertThat(check.code()).isOne();
+    assertThat(check("prod").out())
+        .contains("skipped  keyset orders", "latchkey.store.create-keys-at=jdbc:latchkey_keysets/shop");
   }
 
   @Test
@@ -69,10 +70,14 @@ class CheckDeploymentTests {
 
   @Test
   void reportsStagingWithoutAnOwnerBeforeItAsksVault() {
+    main("spring.application.name=shop\nlatchkey.owner=shop-prod");
     project.resource("application-staging.properties", VAULT);
 
     assertThat(check("staging").out())
         .contains("PROBLEM  deployment", "    latchkey.owner=shop-staging");
+
+    project.resource("application-staging.properties", VAULT + "\nlatchkey.owner=shop-staging");
+    assertThat(check("staging").out()).doesNotContain("PROBLEM  deployment");
   }
 
   @ParameterizedTest

@@ -108,6 +108,8 @@ class InitCommandTests {
             "shop-prod",
             STORE,
             "jdbc",
+            "latchkey.store.create-keys-at",
+            "jdbc:latchkey_keysets/shop-prod",
             "latchkey.kms.type",
             "master-key",
             "latchkey.sealed-file",
@@ -352,6 +354,17 @@ class InitCommandTests {
         .doesNotContainKey("latchkey.kms.type");
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop-prod", "${spring.application.name}"})
+  void writesAnOwnerIntoTheProfileWhateverTheMainFileHas(String owner) throws IOException {
+    project.resource("application.properties", NAME + OWNER + "=" + owner);
+
+    init(VAULT, 0);
+
+    assertThat(project.resource("application-prod.properties")).content().contains(OWNER + "=shop-prod");
+    unchangedBy(VAULT, 0);
+  }
+
   @Test
   void derivesValidOwnersFromAnyName() throws IOException {
     project.resource("application.properties", "spring.application.name=My Shop 2.0");
@@ -370,6 +383,7 @@ class InitCommandTests {
         .containsEntry("latchkey.vault.uri", "https://127.0.0.1:8200")
         .containsEntry("latchkey.vault.app-role.role-id", "shop-prod")
         .containsEntry(STORE, "vault")
+        .containsEntry("latchkey.store.create-keys-at", "vault:secret/latchkey/shop-prod")
         .doesNotContainKey("latchkey.sealed-file");
     assertThat(unchangedBy(VAULT, 0))
         .contains("vault policy write shop-prod -", "auth/approle/role/shop-prod/secret-id")

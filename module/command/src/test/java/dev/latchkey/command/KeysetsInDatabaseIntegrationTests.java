@@ -54,6 +54,7 @@ class KeysetsInDatabaseIntegrationTests {
         spring.datasource.username=%s
         spring.datasource.password=${vault@secret/db#password}
         latchkey.store.type=jdbc
+        latchkey.store.create-keys-at=jdbc:latchkey_keysets/shop
         latchkey.store.jdbc.initialize-schema=always
         latchkey.kms.type=master-key
         latchkey.keysets.customers.template=AES256_GCM
@@ -84,6 +85,8 @@ class KeysetsInDatabaseIntegrationTests {
     shop.variables.put("LATCHKEY_STORE_JDBC_INITIALIZESCHEMA", "embedded");
     assertThat(shop.ok("check")).contains("No problems");
     shop.variables.put("LATCHKEY_STORE_JDBC_TABLE", "shop_keys");
+    assertThat(shop.fails("check")).contains("PROBLEM  deployment", "create-keys-at=jdbc:shop_keys/shop");
+    shop.variables.put("LATCHKEY_STORE_CREATEKEYSAT", "jdbc:shop_keys/shop");
 
     String check = shop.ok("check");
 

@@ -157,7 +157,7 @@ class SiblingsTests {
     for (int run = 0; run < 2; run++) {
       assertThat(init(admin, options))
           .contains("policy write admin-prod", "role/admin-prod", "-path=keys")
-          .doesNotContain("web-prod");
+          .doesNotContainPattern("(?<!vault:keys/latchkey/)web-prod");
     }
     assertThat(init(web, options)).contains("Nothing to change", "policy write web-prod");
   }

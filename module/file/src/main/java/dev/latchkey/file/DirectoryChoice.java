@@ -4,7 +4,7 @@ import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.disk.ApplicationClass;
 import dev.latchkey.store.internal.disk.BuildDirectory;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +24,7 @@ record DirectoryChoice(Path used, @Nullable Path hidden) {
     Path named =
         context.bind(FileStoreProperties.PREFIX, FileStoreProperties.class).directoryPath();
     ApplicationClass main = context.registered(ApplicationClass.class);
-    if (main == null
-        || isConfigured(context)
-        || !Development.isPossibleWithFurtherProfiles(context.environment())) {
+    if (main == null || isConfigured(context)) {
       return new DirectoryChoice(named, null);
     }
     Path here = workingDirectory.resolve(named);

@@ -1,7 +1,9 @@
 package dev.latchkey.file;
 
+import dev.latchkey.check.internal.FirstKeys;
+import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.store.internal.disk.Development;
 import dev.latchkey.store.internal.disk.Disks;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,77 +14,56 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * Whether the embedded store is the default. This applies only to a developer's machine: an
  * application that reaches production without a configured store must not create keys there.
  */
-final class EmbeddedStoreDefault {
-
-  private static final String EMBEDDED = "latchkey.store.type=file";
-
-  private static final String DATABASE = "latchkey.store.type=jdbc";
-
-  private static final String VOLUME = "latchkey.store.file.directory=/path/on/a/volume";
-
-  private final ConfigurableEnvironment environment;
-  private final boolean inContainer;
-  private final boolean runsInProject;
-
-  EmbeddedStoreDefault(
-      ConfigurableEnvironment environment, boolean inContainer, boolean runsInProject) {
-    this.environment = environment;
-    this.inContainer = inContainer;
-    this.runsInProject = runsInProject;
-  }
+record EmbeddedStoreDefault(ConfigurableEnvironment environment, ProcessKind kind, boolean inContainer) {
 
   /**
    * @param discarding the disks of this process if they would lose the store, for the advice
    */
   void check(Supplier<Optional<Disks>> discarding) {
-    if (runsInProject && Development.isPossible(environment)) {
+    if (kind != ProcessKind.SERVER && ProcessKind.allowsDevelopment(environment)) {
       return;
     }
     String[] profiles = environment.getActiveProfiles();
     if (profiles.length > 0) {
-      boolean isPackaging = !runsInProject && Development.isSelected(environment);
       String active =
           profiles.length == 1
               ? "the profile '%s' is active".formatted(profiles[0])
               : "the profiles '%s' are active".formatted(String.join("', '", profiles));
-      throw notByDefault(isPackaging ? "a jar, and " + active : active, discarding.get());
+      throw notByDefault(
+          ProcessKind.allowsDevelopment(environment) ? "a jar, and " + active : active, discarding.get());
     }
-    CloudPlatform platform = Development.platform(environment);
+    CloudPlatform platform = ProcessKind.platform(environment);
     if (platform != null) {
       throw notByDefault("this is a cloud platform (%s)".formatted(platform), discarding.get());
     }
-    if (inContainer && !environment.containsProperty("latchkey.store.file.directory")) {
-      throw notByDefault("in a container", VOLUME, embedded(VOLUME));
+    if (inContainer && !environment.containsProperty(StoreChoice.DIRECTORY)) {
+      throw notByDefault("in a container", discarding.get());
     }
   }
 
-  private static LatchkeyException notByDefault(String reason, Optional<Disks> discarding) {
-    if (discarding.isEmpty()) {
-      return notByDefault(reason, EMBEDDED, embedded(EMBEDDED));
+  private String embedded(Optional<Disks> discarding) {
+    if (kind != ProcessKind.SERVER) {
+      return "To use the embedded store in the directory .latchkey, add:\n\n    latchkey.store.type=file\n";
     }
-    return notByDefault(
-        reason,
-        DATABASE,
-        discarding.get().canHaveVolumes()
-            ? embedded(EMBEDDED + "\n    " + VOLUME)
-            : "Do not use the embedded store here: this platform discards its disk at each restart.");
-  }
-
-  private static String embedded(String lines) {
+    if (!discarding.map(Disks::canHaveVolumes).orElse(true)) {
+      return "Do not use the embedded store here: this platform discards its disk at each restart.";
+    }
     return """
-        To use the embedded store, for this process only, add:
+        To use the embedded store, for this process only, add the following. Add the last line only
+        if this environment has never had keys:
 
-            %s
+            latchkey.store.type=file
+            latchkey.store.file.directory=/path/on/a/volume
+            latchkey.store.create-keys-at=file:/path/on/a/volume/%s
 
         In a container, mount its key too, or the keysets are lost with the container:
-            latchkey.store.file.key=/run/secrets/latchkey/key
-        On a server, a new store also needs an absolute latchkey.store.file.directory.
-        On your own machine, latchkey.store.type=file uses the directory .latchkey.\
+            latchkey.store.file.key=/run/secrets/latchkey/key\
         """
-        .formatted(lines);
+        .formatted(FirstKeys.in(environment).owner());
   }
 
-  private static LatchkeyException notByDefault(String reason, String line, String embedded) {
+  private LatchkeyException notByDefault(String reason, Optional<Disks> discarding) {
+    String line = "latchkey.store.type=" + (kind == ProcessKind.SERVER ? "jdbc" : "file");
     return new LatchkeyException(
         "No store is configured: add latchkey.vault.uri, or %s (%s)".formatted(line, reason),
         """
@@ -102,8 +83,8 @@ final class EmbeddedStoreDefault {
             latchkey.store.type=memory
 
         The embedded store is the default if the application runs in its project, with no profile
-        or only dev, development or local.\
+        or with dev, development or local.\
         """
-            .formatted(embedded));
+            .formatted(embedded(discarding)));
   }
 }

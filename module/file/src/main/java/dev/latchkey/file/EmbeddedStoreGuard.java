@@ -41,13 +41,11 @@ record EmbeddedStoreGuard(List<Problem> problems) implements Connection, Problem
 
   /** Whether the store is meant to be lost: in a preview or a drill. */
   static boolean isThrowaway(Path configured, Environment environment) {
-    Path temporary = Disks.realPath(Path.of(System.getProperty("java.io.tmpdir")));
-    boolean isPreview = configured.isAbsolute() && Disks.realPath(configured).startsWith(temporary);
     Binder binder = Binder.get(environment);
     boolean isDrill = // its options turn off the server and the KMS of production
         "".equals(binder.bind("latchkey.vault.uri", String.class).orElse(null))
             && "file".equals(binder.bind("latchkey.kms.type", String.class).orElse(null));
-    return isPreview || isDrill;
+    return Disks.isThrowaway(configured) || isDrill;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.latchkey.file;
 
+import dev.latchkey.check.internal.FirstKeys;
+import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
@@ -15,7 +18,6 @@ import dev.latchkey.store.internal.InheritedStore;
 import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.store.internal.disk.BuildDirectory;
 import dev.latchkey.store.internal.disk.Containers;
-import dev.latchkey.store.internal.disk.Development;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,19 +34,14 @@ final class FileStoreProvider implements StoreProvider {
 
   private final Host host;
   private final boolean inContainer;
-  private final BooleanSupplier runsInProject;
 
   FileStoreProvider() {
-    this(
-        Host.current(),
-        Containers.surround(System.getenv(), Files::exists),
-        Development::runsInProject);
+    this(Host.current(), Containers.surround(System.getenv(), Files::exists));
   }
 
-  FileStoreProvider(Host host, boolean inContainer, BooleanSupplier runsInProject) {
+  FileStoreProvider(Host host, boolean inContainer) {
     this.host = host;
     this.inContainer = inContainer;
-    this.runsInProject = runsInProject;
   }
 
   @Override
@@ -81,8 +78,9 @@ final class FileStoreProvider implements StoreProvider {
 
   /** The command is packaged, but only opens the store that an application has created. */
   private EmbeddedStoreDefault byDefault(StoreContext context) {
-    return new EmbeddedStoreDefault(
-        context.environment(), inContainer, context.readOnly() || runsInProject.getAsBoolean());
+    ConfigurableEnvironment environment = context.environment();
+    ProcessKind kind = context.readOnly() ? ProcessKind.expected(environment) : ProcessKind.of(environment);
+    return new EmbeddedStoreDefault(environment, kind, inContainer);
   }
 
   @Override
@@ -119,14 +117,9 @@ final class FileStoreProvider implements StoreProvider {
   /** Empty if the store does not have to last. */
   private Optional<Disks> disks(StoreContext context) {
     return context.readOnly()
-            || isDevelopment(context)
             || EmbeddedStoreGuard.isThrowaway(directory(context), context.environment())
         ? Optional.empty()
         : Disks.ofDeployment(context.environment(), host.variables());
-  }
-
-  private boolean isDevelopment(StoreContext context) {
-    return Development.isActive(context.environment(), host.variables(), runsInProject);
   }
 
   private static Path directory(StoreContext context) {
@@ -142,44 +135,26 @@ final class FileStoreProvider implements StoreProvider {
     }
     directory.warnOfHiddenStore();
     boolean isAction = ProcessPurpose.in(context.environment()) != Purpose.SERVICE;
-    boolean isDevelopment = isDevelopment(context);
-    if (!isAction
-        && !isDevelopment
-        && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
-      requireSafe(
-          new NewStore(directory.used(), properties.keyPath(), host, context.environment()),
-          context);
+    if (!isAction && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
+      NewStore created = new NewStore(directory.used(), properties.keyPath(), host, context.environment());
+      disks(context).ifPresent(created::requireLasting);
+      new FirstKeys(type(), context.environment()).requireForNewStore();
     }
     FileStore store =
         isAction
             ? openForAction(directory.used(), properties.keyPath(), context)
             : openForService(directory.used(), properties.keyPath(), context);
-    if (isDevelopment && !context.environment().containsProperty("latchkey.store.type")) {
+    if (StoreChoice.in(context.environment()).named().isEmpty() && ProcessKind.usesDevelopersStore(context.environment())) {
       store.announceForDevelopment();
     }
     return store;
-  }
-
-  private void requireSafe(NewStore store, StoreContext context) {
-    ConfigurableEnvironment environment = context.environment();
-    if (InMemory.isTestWithAnyStore(environment)) {
-      return;
-    }
-    InheritedStore.refuseEmbedded(environment);
-    disks(context).ifPresent(store::requireLasting);
-    boolean isInProject =
-        Development.isPossible(environment)
-            && BuildDirectory.hasPackageOfThisProcess(host.workingDirectory());
-    if (BuildDirectory.isThisProcessPackaged() && !isInProject) {
-      store.requireAbsolute();
-    }
   }
 
   private FileStore openForService(Path directory, @Nullable Path key, StoreContext context) {
     try {
       return FileStore.open(directory, key, host, context.clock());
     } catch (StoreInUseException ex) {
-      if (!InMemory.isTestWithAnyStore(context.environment())) {
+      if (ProcessKind.of(context.environment()) != ProcessKind.TEST) {
         throw ex;
       }
       throw new LatchkeyException(

@@ -38,12 +38,12 @@ final class KeyFileGuard implements KeyFileListener, Connection, ProblemSource {
 
   @Override
   public void beforeCreation(Path file) {
-    if (disks.platform() != null
+    if (disks.platformName() != null
         && disks.certainlyDiscard(file)
         && onDatabaseServer.getAsBoolean()) {
       throw new LatchkeyException(
           "latchkey.kms.type=file would create its key on a disk that this platform (%s) discards:%n%s"
-              .formatted(disks.platform(), file),
+              .formatted(disks.platformName(), file),
           """
           After a restart, no encrypted data could be read. No key and no keyset was created.
 

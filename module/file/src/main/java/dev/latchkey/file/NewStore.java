@@ -1,5 +1,6 @@
 package dev.latchkey.file;
 
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * An embedded store that a deployment is about to create. It is refused where the next startup
- * would not find it, or could not open it.
+ * An embedded store that a deployment is about to create. It is refused where the platform
+ * would discard it, or its key.
  *
  * @param directory absolute, or relative to the working directory
  * @param key the configured key file, if any
@@ -19,27 +20,19 @@ import org.springframework.core.env.Environment;
  */
 record NewStore(Path directory, @Nullable Path key, Host host, Environment environment) {
 
-  private static final String TYPE = "latchkey.store.type";
-
-  private static final String ELSEWHERE =
-      """
-      To use Vault, or your database and a master key, run `latchkey init` for this environment's profile.
-      It sets latchkey.store.type=vault, or latchkey.store.type=jdbc and latchkey.kms.type=master-key.\
-      """;
-
-  /** Other containers than those of a detected platform may keep their disk. */
   void requireLasting(Disks disks) {
-    if (disks.platform() == null) {
+    if (disks.platformName() == null) {
       return;
     }
     if (disks.certainlyDiscard(absolute())) {
       throw new LatchkeyException(
           "The embedded store would be created on a disk that this platform (%s) discards:%n%s"
-              .formatted(disks.platform(), absolute()),
+              .formatted(disks.platformName(), absolute()),
           """
           After a restart, no encrypted data could be read, so no store was created.%s
 
-          %s%s
+          To use Vault, or your database and a master key, run `latchkey init` for this environment's profile.
+          It sets latchkey.store.type=vault, or latchkey.store.type=jdbc and latchkey.kms.type=master-key.%s
 
           For a preview, whose data may be lost at each restart, name a temporary directory:
 
@@ -47,7 +40,6 @@ record NewStore(Path directory, @Nullable Path key, Host host, Environment envir
           """
               .formatted(
                   origin(),
-                  ELSEWHERE,
                   disks.canHaveVolumes()
                       ? """
 
@@ -66,7 +58,7 @@ record NewStore(Path directory, @Nullable Path key, Host host, Environment envir
             file -> {
               throw new LatchkeyException(
                   "The key of the embedded store would be created on a disk that this platform (%s) discards:%n%s"
-                      .formatted(disks.platform(), file.getParent()),
+                      .formatted(disks.platformName(), file.getParent()),
                   """
                   After a restart, the store could not be opened, so no store was created. Name a key file that you mount as a secret, or a file on a volume:
 
@@ -77,34 +69,15 @@ record NewStore(Path directory, @Nullable Path key, Host host, Environment envir
             });
   }
 
-  /** For a packaged application, whose next release may start in another directory. */
-  void requireAbsolute() {
-    if (!directory.isAbsolute()) {
-      throw new LatchkeyException(
-          "A packaged application creates an embedded store only at an absolute latchkey.store.file.directory",
-          """
-          Each working directory would get its own keys, so no store was created at %s.%s Name a directory that you back up:
-
-              latchkey.store.file.directory=/var/lib/APPLICATION/latchkey
-
-          If the application has run in another working directory, name the directory %s there, or move that
-          directory to the new path. No other keys decrypt its data.
-
-          %s\
-          """
-              .formatted(absolute(), origin(), directory, ELSEWHERE));
-    }
-  }
-
   private Path absolute() {
     return host.workingDirectory().resolve(directory).normalize();
   }
 
   /** Empty, or begins with a space. The type may come from a profile that is for developers. */
   private String origin() {
-    return EffectiveProperty.find(TYPE, environment).isEmpty()
+    return EffectiveProperty.find(STORE, environment).isEmpty()
         ? ""
         : " %s selects the embedded store."
-            .formatted(EffectiveProperty.withOrigin(TYPE, TYPE, environment));
+            .formatted(EffectiveProperty.withOrigin(STORE, STORE, environment));
   }
 }

@@ -71,12 +71,21 @@ class DeployedStoreIntegrationTests {
   }
 
   @Test
-  void createsTheStoreOfAPackagedApplicationOnlyAtAnAbsolutePath() throws Exception {
+  void createsNoStoreOnCloudRun() throws Exception {
+    assertThat(deploy("K_SERVICE", 1, FILE, "--latchkey.store.create-keys-at=anywhere"))
+        .contains("this platform (Cloud Run) discards");
+
+    assertThat(root.resolve("shop/.latchkey")).doesNotExist();
+  }
+
+  @Test
+  void createsTheStoreOfAPackagedApplicationOnlyWhereItsLineSays() throws Exception {
     classes = "shop/lib";
-    assertThat(deploy("DEVCONTAINER", 1)).contains("only at an absolute latchkey.store.file.dir");
+    String refusal = deploy("DEVCONTAINER", 1);
+    assertThat(refusal).contains("first set an absolute latchkey.store.file.directory");
     assertThat(root.resolve("shop/.latchkey")).doesNotExist();
 
-    deploy("DEVCONTAINER", 0, "--latchkey.store.file.directory=" + root.resolve("shop/.latchkey"));
+    deploy("DEVCONTAINER", 0, refusal.replaceFirst("(?s).* {4}(\\S+-keys-at=\\V+).*", "--$1"));
 
     assertThat(deploy("DEVCONTAINER", 0)).doesNotContain("Created an embedded store");
   }
@@ -87,9 +96,19 @@ class DeployedStoreIntegrationTests {
     Files.createFile(Files.createDirectory(root.resolve("shop")).resolve("pom.xml"));
 
     assertThat(deploy("DEVCONTAINER", 1, FILE, "--spring.profiles.active=local,prod"))
-        .contains("only at an absolute");
-    assertThat(deploy("DEVCONTAINER", 0, "--spring.profiles.active=dev"))
+        .contains("No keys were created");
+    assertThat(deploy("DEVCONTAINER", 0, "--spring.profiles.active=dev,api-docs"))
         .contains("Created an embedded store");
+  }
+
+  @Test
+  void startsADevelopersJarWithAnotherProfileAfterItsFirstAdvice() throws Exception {
+    classes = "shop/target/shop";
+    Files.createFile(Files.createDirectory(root.resolve("shop")).resolve("pom.xml"));
+    String h2 = "--spring.profiles.active=h2";
+
+    assertThat(deploy("DEVCONTAINER", 1, h2)).contains("or latchkey.store.type=file");
+    assertThat(deploy("DEVCONTAINER", 0, h2, FILE)).contains("Created an embedded store");
   }
 
   @Test

@@ -76,10 +76,11 @@ final class DirectoryChoiceTests {
   @CsvSource({
     "active, 'dev,debug'",
     "active, 'prod,local'",
+    "active, h2",
     "active, 'h2,local,seed'",
     "default, 'development,debug'"
   })
-  void keepsTheStoreOfTheModuleWithFurtherProfiles(String kind, String profiles) throws Exception {
+  void keepsTheStoreOfTheModuleWithAnyProfiles(String kind, String profiles) throws Exception {
     environment.setProperty("spring.profiles." + kind, profiles);
     Class<?> main = compile(shop, "target/classes");
 
@@ -88,17 +89,6 @@ final class DirectoryChoiceTests {
 
     assertThat(storeOf(main, root)).isEqualTo(store).hasParent(shop);
     assertThat(root.resolve(".latchkey")).doesNotExist();
-  }
-
-  @Test
-  void keepsTheStoreThatFurtherProfilesHaveOnAPlatformOrHadBefore() throws Exception {
-    environment.setActiveProfiles("dev", "debug");
-    Class<?> main = compile(shop, "target/classes");
-
-    for (String platform : List.of("kubernetes", "none")) {
-      environment.setProperty("spring.main.cloud-platform", platform);
-      assertThat(storeOf(main, root)).hasParent(root);
-    }
   }
 
   @Test
@@ -120,12 +110,9 @@ final class DirectoryChoiceTests {
   @ParameterizedTest
   @CsvSource({
     "BOOT-INF/classes, spring.profiles.active, dev",
-    "target/classes, spring.profiles.active, prod",
-    "target/classes, spring.profiles.active, 'prod,debug'",
-    "target/classes, spring.main.cloud-platform, kubernetes",
     "target/classes, latchkey.store.file.directory, .latchkey"
   })
-  void usesTheWorkingDirectoryWhenPackagedDeployedOrConfigured(
+  void usesTheWorkingDirectoryWhenPackagedOrConfigured(
       String classes, String name, String value) throws Exception {
     environment.setProperty(name, value);
 
@@ -205,7 +192,7 @@ final class DirectoryChoiceTests {
   }
 
   private FileStoreProvider providerIn(Path workingDirectory) {
-    return new FileStoreProvider(new Host(Map.of(), home, workingDirectory), false, () -> true);
+    return new FileStoreProvider(new Host(Map.of(), home, workingDirectory), false);
   }
 
   private StoreContext contextOf(Class<?> main) {

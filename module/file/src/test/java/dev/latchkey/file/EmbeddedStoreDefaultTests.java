@@ -1,5 +1,6 @@
 package dev.latchkey.file;
 
+import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -83,7 +84,7 @@ class EmbeddedStoreDefaultTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "dev", "development", "local", "dev,local"})
+  @ValueSource(strings = {"", "dev", "development", "local", "dev,local", "dev,api-docs"})
   void isTheDefaultFromABuildDirectoryWithTheProfilesOfADeveloper(String profiles) {
     fromBuildDirectory = true;
     environment.setProperty("spring.profiles.active", profiles);
@@ -97,7 +98,7 @@ class EmbeddedStoreDefaultTests {
       delimiter = ';',
       value = {
         "spring.profiles.active;     prod;       the profile 'prod' is active",
-        "spring.profiles.active;     dev,eu;     the profiles 'dev', 'eu' are active",
+        "spring.profiles.active;     dev,qa;     the profiles 'dev', 'qa' are active",
         "spring.profiles.active;     devops;     the profile 'devops' is active",
         "spring.profiles.default;    prod;       in a container",
         "spring.main.cloud-platform; kubernetes; this is a cloud platform (KUBERNETES)"
@@ -129,7 +130,7 @@ class EmbeddedStoreDefaultTests {
     environment.setProperty("spring.main.cloud-platform", platform.name());
     Optional<Disks> disks = Optional.of(new Disks(platform, false, new Mounts("")));
 
-    assertThatThrownBy(() -> new EmbeddedStoreDefault(environment, false, false).check(() -> disks))
+    assertThatThrownBy(() -> new EmbeddedStoreDefault(environment, ProcessKind.SERVER, false).check(() -> disks))
         .hasMessageContaining("or latchkey.store.type=jdbc")
         .isInstanceOfSatisfying(
             LatchkeyException.class,
@@ -141,7 +142,8 @@ class EmbeddedStoreDefaultTests {
   }
 
   private void check(boolean inContainer) {
-    new EmbeddedStoreDefault(environment, inContainer, fromBuildDirectory).check(Optional::empty);
+    ProcessKind kind = fromBuildDirectory ? ProcessKind.DEVELOPMENT : ProcessKind.SERVER;
+    new EmbeddedStoreDefault(environment, kind, inContainer).check(Optional::empty);
   }
 
   private void fails(boolean inContainer, String reason, String line) {
@@ -151,9 +153,9 @@ class EmbeddedStoreDefaultTests {
             ex ->
                 assertThat(ex.action())
                     .contains(
-                        line, "    latchkey.vault.uri=https://", "latchkey.store.type=memory"))
+                        line, "create-keys-at=file:/path/on/a/volume/application", "    latchkey.vault.uri=https://", "latchkey.store.type=memory"))
         .hasMessageStartingWith(
-            "No store is configured: add latchkey.vault.uri, or " + line.strip())
+            "No store is configured: add latchkey.vault.uri, or latchkey.store.type=jdbc")
         .satisfies(ex -> assertThat(ex.getMessage()).hasSizeLessThan(120))
         .hasMessageContaining(reason);
   }

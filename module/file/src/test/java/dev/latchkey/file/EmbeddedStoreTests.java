@@ -293,7 +293,7 @@ class EmbeddedStoreTests {
   private Backend open(String home) {
     Host host = new Host(Map.of(), root.resolve(home), root.resolve("project"));
     return backend(
-        new FileStoreProvider(host, false, () -> false),
+        new FileStoreProvider(host, false),
         new StoreContext(new MockEnvironment(), Clock.systemUTC(), null));
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.file;
 
+import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,6 @@ class FileStoreProviderTests {
   private final MockEnvironment environment = new MockEnvironment();
   private Path home;
   private Path project;
-  private boolean fromBuildDirectory;
 
   @BeforeEach
   void prepare(@TempDir Path root) throws IOException {
@@ -134,6 +134,8 @@ class FileStoreProviderTests {
 
   @Test
   void failsInAContainerWhenNoDirectoryIsGiven() {
+    ProcessKind.SERVER.assumeIn(environment);
+
     assertThatThrownBy(() -> create(true)).hasMessageContaining("(in a container)");
     assertThat(project).isEmptyDirectory();
   }
@@ -141,7 +143,6 @@ class FileStoreProviderTests {
   @Test
   @ExtendWith(OutputCaptureExtension.class)
   void saysInOneLineThatItIsUsedForDevelopment(CapturedOutput output) {
-    fromBuildDirectory = true;
     environment.setActiveProfiles("dev");
 
     try (Backend backend = create(true)) {
@@ -162,7 +163,7 @@ class FileStoreProviderTests {
         new StoreContext(environment, Clock.systemUTC(), null).ofAnotherStore(Map.of());
 
     assertThat(
-            new FileStoreProvider(new Host(Map.of(), home, project), true, () -> false)
+            new FileStoreProvider(new Host(Map.of(), home, project), true)
                 .isDefault(command))
         .isTrue();
   }
@@ -175,7 +176,7 @@ class FileStoreProviderTests {
     StoreContext context = new StoreContext(environment, Clock.fixed(NOON, ZoneOffset.UTC), null);
     FileStoreProvider provider =
         new FileStoreProvider(
-            new Host(Map.of(), home, project), inContainer, () -> fromBuildDirectory);
+            new Host(Map.of(), home, project), inContainer);
     assertThat(environment.containsProperty("latchkey.store.type") || provider.isDefault(context))
         .isTrue();
     return EmbeddedStoreTests.backend(provider, context);

@@ -100,7 +100,7 @@ class KeyFileGuardTests {
   @Test
   void warnsOfABindMountOnFargateButDoesNotRefuseIt() {
     Machine.requireUnix("the mounts of a container");
-    Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, mounts(VOLUME), true);
+    Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, mounts(VOLUME), true, "AWS_ECS");
 
     assertThat(start(new KeyFileGuard(fargate, new Host(Map.of(), home, home), () -> true)))
         .singleElement()

@@ -7,109 +7,95 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.env.MapPropertySource;
 
-/** When a keyset is created in a store that lasts, here in the embedded store. */
+/** When a server creates a keyset, here in the embedded store. */
 class NewKeysetsTests {
 
   private static final byte[] TEXT = {1, 2, 3};
 
-  @TempDir private Path root;
+  @TempDir(factory = Lasting.class)
+  private Path root;
+
+  @TempDir private Path home;
 
   @ParameterizedTest
   @CsvSource({"shop, shop-api, shop", "'', shop, application", "shop, '', shop"})
-  void keepsTheKeysOfARenamedApplicationWithTheFirstLineThatItOffers(
-      String before, String after, String owner) throws IOException {
-    byte[] ciphertext = encrypt(named(before));
+  void keepsTheKeysOfARenamedApplication(String before, String after, String owner)
+      throws IOException {
+    String line = lineFor(server(before));
+    byte[] ciphertext = encrypt(server(before, line));
     byte[] store = Files.readAllBytes(root.resolve("store/store"));
 
-    LatchkeyException refusal =
-        refusal(named(after).withPropertyValues("latchkey.keysets.added.template=AES256_GCM"));
+    assertThat(refusal(server(after, line))).hasMessageContaining("names another place");
 
-    assertThat(refusal).hasMessageContaining("the store has its keys for '%s'", owner);
     assertThat(root.resolve("store/store")).hasBinaryContent(store);
-    named(after)
-        .withPropertyValues(lines(refusal).get(0))
-        .run(it -> assertThat(it.getBean(Aead.class).decrypt(ciphertext, TEXT)).isEqualTo(TEXT));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "'',            application-default.properties,   billing",
-    "'local,prod',  application-prod.properties,      billing-prod",
-    "'worker,prod', application-prod.properties,      billing-prod",
-    "'local,eu.live', application-eu.live.properties, billing-eu-live",
-    "dev,           application-dev.properties,       billing-dev"
-  })
-  void givesANewApplicationItsOwnKeysWithTheSecondLine(String profiles, String file, String owner) {
-    encrypt(named("shop"));
-    ApplicationContextRunner billing =
-        named("billing").withPropertyValues("spring.profiles.active=" + profiles);
-
-    LatchkeyException refusal = refusal(billing);
-
-    assertThat(lines(refusal)).containsExactly("latchkey.owner=shop", "latchkey.owner=" + owner);
-    assertThat(refusal.action()).contains("add this line to " + file);
-    assertThat(encrypt(billing.withPropertyValues(lines(refusal).get(1)))).isNotEmpty();
+    assertDecrypts(ciphertext, server(after, "latchkey.owner=" + owner));
   }
 
   @Test
-  void createsAFirstKeysetWhoseNameNoOtherOwnerHas() {
-    encrypt(application("billing", "old-orders"));
+  void createsNoStoreInAnotherDirectorySoThatTheOldOneCanMoveThere() throws IOException {
+    String line = lineFor(server("shop"));
+    byte[] ciphertext = encrypt(server("shop", line));
+    ApplicationContextRunner moved = server("shop", line, directory("other"));
 
-    assertThat(encrypt(named("shop"))).isNotEmpty();
+    assertThat(refusal(moved).action()).contains(root.resolve("store").getFileName() + "/shop");
+
+    Files.move(root.resolve("store"), root.resolve("other"));
+    assertDecrypts(ciphertext, moved);
   }
 
   @Test
   void createsAnyKeysetOfAnOwnerThatAlreadyHasOne() {
-    encrypt(application("billing", "invoices"));
-    encrypt(named("shop"));
+    ApplicationContextRunner first = application("shop", "invoices");
+    encrypt(first);
 
-    assertThat(encrypt(named("billing"))).isNotEmpty();
+    assertThat(encrypt(server("shop"))).isNotEmpty();
   }
 
   @Test
-  void createsTheKeysetOfATest() {
-    encrypt(named("shop"));
+  void importsWithoutALineButLetsNoImportVouchForANewKeyset() {
+    byte[] ciphertext = encrypt(application("shop", "orders").withPropertyValues(directory("old")));
+    String imported = "latchkey.keysets.orders.import-from=file-store:" + root.resolve("old");
+    encrypt(application("billing", "orders")); // so that the store exists
 
-    assertThat(encrypt(asTest(named("shop-api")))).isNotEmpty();
+    assertThat(refusal(server("shop", imported, "latchkey.keysets.added.template=ED25519")))
+        .hasMessageContaining("create-keys-at is not set");
+
+    assertDecrypts(ciphertext, server("shop", imported));
+    assertDecrypts(ciphertext, server("shop", imported, directory("new")));
   }
 
   @Test
-  void importsAKeysetWhoseNameAnotherOwnerHas() {
-    String old = root.resolve("old").toString();
-    byte[] ciphertext =
-        encrypt(named("billing").withPropertyValues("latchkey.store.file.directory=" + old));
-    encrypt(named("shop"));
-
-    named("billing")
-        .withPropertyValues("latchkey.keysets.orders.import-from=file-store:" + old)
-        .run(it -> assertThat(it.getBean(Aead.class).decrypt(ciphertext, TEXT)).isEqualTo(TEXT));
+  void createsTheKeysOfAPreviewWithoutALine() {
+    assertThat(encrypt(server("shop", "latchkey.store.file.directory=" + home.resolve("preview"))))
+        .isNotEmpty();
   }
 
   @Test
   void letsAPlainTestUseAKeyInMemory() {
-    assertThat(encrypt(named("shop").withPropertyValues("latchkey.kms.type=memory"))).isNotEmpty();
+    assertThat(encrypt(application("shop", "orders").withPropertyValues("latchkey.kms.type=memory")))
+        .isNotEmpty();
   }
 
-  private ApplicationContextRunner named(String name) {
-    return application(name, "orders");
+  private ApplicationContextRunner server(String name, String... properties) {
+    return application(name, "orders")
+        .withPropertyValues(properties)
+        .withInitializer(it -> ProcessKind.SERVER.assumeIn(it.getEnvironment()));
   }
 
   private ApplicationContextRunner application(String name, String keyset) {
@@ -119,18 +105,15 @@ class NewKeysetsTests {
                 KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
         .withPropertyValues(
             "spring.application.name=" + name,
+            "spring.main.cloud-platform=none",
             "latchkey.store.type=file",
-            "latchkey.store.file.directory=" + root.resolve("store"),
-            "latchkey.store.file.key=" + root.resolve("key"),
+            directory("store"),
+            "latchkey.store.file.key=" + home.resolve("key"),
             "latchkey.keysets.%s.template=AES256_GCM".formatted(keyset));
   }
 
-  private static ApplicationContextRunner asTest(ApplicationContextRunner application) {
-    return application.withInitializer(
-        it ->
-            it.getEnvironment()
-                .getPropertySources()
-                .addLast(new MapPropertySource(InMemory.TEST_SOURCE, Map.of())));
+  private String directory(String name) {
+    return "latchkey.store.file.directory=" + root.resolve(name);
   }
 
   private static byte[] encrypt(ApplicationContextRunner application) {
@@ -139,17 +122,28 @@ class NewKeysetsTests {
     return ciphertext.get();
   }
 
+  private static void assertDecrypts(byte[] ciphertext, ApplicationContextRunner application) {
+    application.run(
+        it -> assertThat(it.getBean(Aead.class).decrypt(ciphertext, TEXT)).isEqualTo(TEXT));
+  }
+
   private static LatchkeyException refusal(ApplicationContextRunner application) {
     Throwable failure = catchThrowableOfType(RuntimeException.class, () -> encrypt(application));
     assertThat(failure).rootCause().isInstanceOf(LatchkeyException.class);
     return (LatchkeyException) NestedExceptionUtils.getMostSpecificCause(failure);
   }
 
-  private static List<String> lines(LatchkeyException refusal) {
-    return Pattern.compile("(?m)(?<=^ {4})latchkey\\S+")
-        .matcher(refusal.action())
-        .results()
-        .map(MatchResult::group)
-        .toList();
+  private static String lineFor(ApplicationContextRunner application) {
+    return refusal(application).action().lines().toList().getLast().strip();
+  }
+
+  /** A store below {@code java.io.tmpdir} needs no line. */
+  static final class Lasting implements TempDirFactory {
+
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
+        throws IOException {
+      return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "stores");
+    }
   }
 }

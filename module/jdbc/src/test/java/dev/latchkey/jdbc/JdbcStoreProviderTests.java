@@ -80,26 +80,6 @@ class JdbcStoreProviderTests {
         });
   }
 
-  @Test
-  void createsNoKeysetForARenamedApplication() {
-    application
-        .withPropertyValues("spring.application.name=my_shop")
-        .run(context -> assertThat(context).hasNotFailed());
-
-    application.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageEndingWith("the store has its keys for 'my_shop'"));
-    application
-        .withPropertyValues("latchkey.owner=shop")
-        .run(
-            context ->
-                assertThat(names(context.getBean(DataSource.class)))
-                    .isEqualTo("latchkey my_shop/orders shop/orders"));
-  }
-
   private static String names(DataSource dataSource) {
     return String.join(
         " ",

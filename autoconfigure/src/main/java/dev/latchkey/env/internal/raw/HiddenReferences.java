@@ -4,9 +4,9 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.InMemory;
-import dev.latchkey.property.internal.StoreSelection;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class HiddenReferences {
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   public List<String> describe(Function<SecretReference, Set<String>> fields) {
-    return Development.isSelected(environment) && Development.usesEmbeddedStore(environment)
+    return environment.getActiveProfiles().length > 0 && mayUseDevelopersStore()
         ? List.of()
         : find(fields, this::isComparable).stream()
             .map(each -> each.uncompared("Only the running application compares").text())
@@ -73,9 +73,13 @@ public final class HiddenReferences {
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   public void predictEmptyVariables(Function<SecretReference, Set<String>> fields) {
-    if (!Development.isPossible(environment) || !Development.usesEmbeddedStore(environment)) {
+    if (!mayUseDevelopersStore()) {
       refuse(findEmptied(fields));
     }
+  }
+
+  private boolean mayUseDevelopersStore() {
+    return ProcessKind.allowsDevelopment(environment) && StoreChoice.in(environment).isEmbedded();
   }
 
   private List<HiddenProperty> findEmptied(Function<SecretReference, Set<String>> fields) {
@@ -101,7 +105,7 @@ public final class HiddenReferences {
   }
 
   private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {
-    return found.isEmpty() || Development.isActiveOrTest(environment) ? List.of() : found;
+    return found.isEmpty() || InMemory.isTestWithAnyStore(environment) || ProcessKind.usesDevelopersStore(environment) ? List.of() : found;
   }
 
   private List<HiddenProperty> find(
@@ -143,7 +147,7 @@ public final class HiddenReferences {
   /** Without a store of its own, a deployment has no secret at {@code vault@} to compare with. */
   private boolean isComparable(String reference) {
     return !reference.startsWith("vault@")
-        || (!InMemory.isSelected(environment) && StoreSelection.isIn(environment));
+        || (!InMemory.isSelected(environment) && StoreChoice.isMadeIn(environment));
   }
 
   private boolean hides(RawValue value) {

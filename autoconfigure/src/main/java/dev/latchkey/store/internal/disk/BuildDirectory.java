@@ -48,13 +48,13 @@ public final class BuildDirectory {
   }
 
   /** Returns whether the project's compiled tests are on the class path. */
-  public static boolean hasTestsOfThisProcess() {
+  static boolean hasTestsOfThisProcess() {
     return has(TESTS, classLoader());
   }
 
-  /** Returns whether this process runs neither compiled classes nor tests of a project. */
-  public static boolean isThisProcessPackaged() {
-    return !isUsedBy(classLoader()) && !hasTestsOfThisProcess();
+  /** Returns whether the project's compiled classes are on the class path. */
+  static boolean hasClassesOfThisProcess() {
+    return isUsedBy(classLoader());
   }
 
   private static ClassLoader classLoader() {
@@ -65,7 +65,7 @@ public final class BuildDirectory {
    * Returns whether this process was started in a project, from what the build has packaged there,
    * as with {@code java -jar target/shop.jar}. A native image has no class path.
    */
-  public static boolean hasPackageOfThisProcess(Path workingDirectory) {
+  static boolean hasPackageOfThisProcess(Path workingDirectory) {
     String classPath = System.getProperty("java.class.path", "");
     Stream<String> files =
         NativeDetector.inNativeImage()

@@ -1,5 +1,7 @@
 package dev.latchkey.store.internal.disk;
 
+import static java.util.Comparator.naturalOrder;
+import static java.util.Map.entry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,24 +25,21 @@ public final class Containers {
   private static final List<String> DEVELOPMENT =
       List.of("REMOTE_CONTAINERS", "DEVCONTAINER", "CODESPACES");
 
-  /**
-   * Of Cloud Run, App Engine, Lambda, Azure Container Apps, Fly.io, Render, Railway, Koyeb and
-   * Clever Cloud.
-   */
-  private static final List<String> HOSTED =
-      List.of(
-          "K_SERVICE",
-          "CLOUD_RUN_JOB",
-          "CLOUD_RUN_WORKER_POOL",
-          "GAE_INSTANCE",
-          "AWS_LAMBDA_FUNCTION_NAME",
-          "CONTAINER_APP_NAME",
-          "CONTAINER_APP_JOB_EXECUTION_NAME",
-          "FLY_MACHINE_ID",
-          "RENDER_INSTANCE_ID",
-          "RAILWAY_REPLICA_ID",
-          "KOYEB_INSTANCE_ID",
-          "CC_DEPLOYMENT_ID");
+  /** The platforms that Spring Boot does not detect, by their variables. */
+  private static final Map<String, String> HOSTED =
+      Map.ofEntries(
+          entry("K_SERVICE", "Cloud Run"),
+          entry("CLOUD_RUN_JOB", "Cloud Run"),
+          entry("CLOUD_RUN_WORKER_POOL", "Cloud Run"),
+          entry("GAE_INSTANCE", "App Engine"),
+          entry("AWS_LAMBDA_FUNCTION_NAME", "AWS Lambda"),
+          entry("CONTAINER_APP_NAME", "Azure Container Apps"),
+          entry("CONTAINER_APP_JOB_EXECUTION_NAME", "Azure Container Apps"),
+          entry("FLY_MACHINE_ID", "Fly.io"),
+          entry("RENDER_INSTANCE_ID", "Render"),
+          entry("RAILWAY_REPLICA_ID", "Railway"),
+          entry("KOYEB_INSTANCE_ID", "Koyeb"),
+          entry("CC_DEPLOYMENT_ID", "Clever Cloud"));
 
   private Containers() {}
 
@@ -59,7 +58,12 @@ public final class Containers {
 
   /** Whether this is a platform that Spring Boot does not detect. */
   public static boolean isHosted(Map<String, String> variables) {
-    return HOSTED.stream().anyMatch(variables::containsKey);
+    return hostedOn(variables) != null;
+  }
+
+  /** Returns the name of such a platform. */
+  static @Nullable String hostedOn(Map<String, String> variables) {
+    return variables.keySet().stream().filter(HOSTED::containsKey).map(HOSTED::get).min(naturalOrder()).orElse(null);
   }
 
   /** Whether this is a task of Amazon ECS on Fargate, as opposed to one on an EC2 instance. */

@@ -18,31 +18,37 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * @param inContainer whether other evidence shows that the root file system is discarded
  * @param onFargate whether this is a task on AWS Fargate, whose bind mounts are removed with it, as
  *     are its EBS volumes by default
+ * @param platformName the name of any platform, also of one that Spring Boot does not detect. Other
+ *     containers may keep their disk, so only a platform's is refused
  */
 public record Disks(
-    @Nullable CloudPlatform platform, boolean inContainer, Mounts mounts, boolean onFargate) {
+    @Nullable CloudPlatform platform, boolean inContainer, Mounts mounts, boolean onFargate, @Nullable String platformName) {
 
   public Disks(@Nullable CloudPlatform platform, boolean inContainer, Mounts mounts) {
-    this(platform, inContainer, mounts, false);
+    this(platform, inContainer, mounts, false, platform == null ? null : platform.name());
   }
 
-  /** The disks of this process; empty in development and tests, whose files need not last. */
+  /** The disks of this process; empty unless it is a server, whose files have to last. */
   public static Optional<Disks> ofDeployment(
       ConfigurableEnvironment environment, Map<String, String> variables) {
-    boolean mayBeLocal = Development.isPossible(environment) && !Containers.isHosted(variables);
-    if (InMemory.isTestWithAnyStore(environment)
-        || (mayBeLocal && Development.runsInProject())
-        || BuildDirectory.hasTestsOfThisProcess()) {
+    if (ProcessKind.of(environment) != ProcessKind.SERVER) {
       return Optional.empty();
     }
     Mounts mounts = Mounts.current();
-    boolean inContainer = Containers.discardDisk(variables, Files::exists, mounts);
+    CloudPlatform platform = ProcessKind.platform(environment);
     return Optional.of(
         new Disks(
-            Development.platform(environment),
-            inContainer,
+            platform,
+            Containers.discardDisk(variables, Files::exists, mounts),
             mounts,
-            Containers.isFargate(variables)));
+            Containers.isFargate(variables),
+            platform == null ? Containers.hostedOn(variables) : platform.name()));
+  }
+
+  /** Returns whether a configured directory is meant to be lost, as in a preview. */
+  public static boolean isThrowaway(Path directory) {
+    return directory.isAbsolute()
+        && realPath(directory).startsWith(realPath(Path.of(System.getProperty("java.io.tmpdir"))));
   }
 
   /** Whether a file, which need not exist yet, is lost with this container or at a reboot. */

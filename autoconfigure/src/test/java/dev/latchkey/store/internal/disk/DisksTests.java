@@ -54,7 +54,7 @@ class DisksTests {
       throws IOException {
     Machine.requireUnix("the mounts of a container");
     Mounts mounts = new Mounts("2 1 8:2 / %s rw - %s disk rw".formatted(root.toRealPath(), type));
-    Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, mounts, true);
+    Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, mounts, true, "AWS_ECS");
     Path file = root.resolve("key");
 
     assertThat(fargate.discard(file)).isEqualTo(isLost);

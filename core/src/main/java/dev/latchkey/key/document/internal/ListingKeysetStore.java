@@ -17,12 +17,4 @@ public interface ListingKeysetStore extends KeysetStore {
    * @throws dev.latchkey.LatchkeyException if the store does not answer
    */
   Optional<List<String>> documentNames(String owner);
-
-  /**
-   * Lists the owners that have a keyset with this name.
-   *
-   * @return empty if the list may be incomplete, as with a replica or without the permission
-   * @throws dev.latchkey.LatchkeyException if the store does not answer
-   */
-  Optional<List<String>> ownersOf(String keyset);
 }

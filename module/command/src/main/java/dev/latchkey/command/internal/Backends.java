@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.check.internal.FirstKeys;
 import static dev.latchkey.command.internal.MissingProviders.STAND_IN;
 
 import dev.latchkey.LatchkeyException;
@@ -96,7 +97,9 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
 
   /** The user's token is in no other environment than that of this connection. */
   private StoreContext context(ConfigurableEnvironment environment, boolean create, Role role) {
-    StoreContext context = shell.forConnection(MissingProviders.openable(environment), role);
+    ConfigurableEnvironment used =
+        create ? Environments.overridden(environment, Map.of(FirstKeys.PROPERTY, FirstKeys.ANYWHERE)) : environment;
+    StoreContext context = shell.forConnection(MissingProviders.openable(used), role);
     return create ? context : context.ofAnotherStore(Map.of());
   }
 }

@@ -34,6 +34,7 @@ public final class Environments {
   public static ConfigurableEnvironment overridden(
       ConfigurableEnvironment environment, Map<String, Object> values) {
     ConfigurableEnvironment copy = new AbstractEnvironment() {};
+    copy.setActiveProfiles(environment.getActiveProfiles());
     MutablePropertySources sources = copy.getPropertySources();
     environment.getPropertySources().stream()
         .filter(each -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each))

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.check.internal.FirstKeys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.latchkey.command.internal.file.FileLimit;
@@ -61,6 +62,14 @@ public record MissingProviders(ApplicationResources resources) {
   /** The setting that has a substitute, such as {@code latchkey.kms.type=pkcs11}. */
   public static Optional<String> replacedIn(ConfigurableEnvironment environment) {
     return Optional.ofNullable(environment.getProperty(REPLACED));
+  }
+
+  /** Returns the lines for the application's own store, even if that has a substitute. */
+  public static FirstKeys firstKeysIn(ConfigurableEnvironment environment) {
+    return replacedIn(environment)
+        .filter(it -> it.startsWith(STORE + "="))
+        .map(it -> new FirstKeys(it.substring(STORE.length() + 1), environment))
+        .orElseGet(() -> FirstKeys.in(environment));
   }
 
   /** Whether no source answers a prefix here, though the application may have one. */

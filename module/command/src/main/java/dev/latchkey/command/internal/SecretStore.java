@@ -1,7 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.sealed.internal.SealedSettings;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -28,7 +28,7 @@ public enum SecretStore {
     }
     return Optional.of(file)
         .filter(
-            it -> type.isEmpty() ? Development.isPossible(environment) : it.isNamedIn(environment));
+            it -> type.isEmpty() ? ProcessKind.allowsDevelopment(environment) : it.isNamedIn(environment));
   }
 
   /** Returns the application's store if the configuration says where it is. */

@@ -1,6 +1,6 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,7 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
   }
 
   public boolean isForDevelopment() {
-    return !profiles.isEmpty() && Development.PROFILES.containsAll(profiles);
+    return !profiles.isEmpty() && ProcessKind.DEVELOPER_PROFILES.containsAll(profiles);
   }
 
   /** The names of the profiles and of the platform. */

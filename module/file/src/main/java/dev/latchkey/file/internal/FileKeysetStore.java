@@ -42,16 +42,6 @@ final class FileKeysetStore implements ListingKeysetStore {
   }
 
   @Override
-  public Optional<List<String>> ownersOf(String keyset) {
-    String suffix = "/" + keyset;
-    return Optional.of(
-        file.read().documents().keySet().stream()
-            .filter(each -> each.endsWith(suffix))
-            .map(each -> each.substring(0, each.length() - suffix.length()))
-            .toList());
-  }
-
-  @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     String name = keyset.toString();
     return file.update(

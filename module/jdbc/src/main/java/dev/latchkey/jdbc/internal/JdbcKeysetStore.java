@@ -88,23 +88,9 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
             });
   }
 
+  /** A replica may lag behind the primary, so that its versions are not used. */
   @Override
   public Optional<DocumentVersions> versions(String owner) {
-    // case may not matter to the database
-    return versions(owner.replace("_", "!_") + "/%", keyset -> keyset.startsWith(owner + "/"));
-  }
-
-  @Override
-  public Optional<List<String>> ownersOf(String keyset) {
-    return versions("%/" + keyset, name -> name.endsWith("/" + keyset))
-        .map(all -> all.newest().keySet().stream().map(KeysetId::owner).toList());
-  }
-
-  /**
-   * Returns the versions of the documents whose names match a pattern of SQL and a condition. A
-   * replica may lag behind the primary, so that its versions are not used.
-   */
-  private Optional<DocumentVersions> versions(String pattern, Predicate<String> condition) {
     return sql()
         .read(
             connection -> {
@@ -112,7 +98,7 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
                 return Optional.empty();
               }
               try (PreparedStatement select = sql().prepare(connection, VERSIONS)) {
-                select.setString(1, pattern);
+                select.setString(1, owner.replace("_", "!_") + "/%");
                 ResultSet row = select.executeQuery();
                 Map<KeysetId, Version> newest = new HashMap<>();
                 Instant readAt = null;
@@ -122,7 +108,7 @@ public final class JdbcKeysetStore implements ListingKeysetStore {
                   }
                   readAt = sql().dialect().instant(row, 1);
                   String name = row.getString(5);
-                  if (condition.test(name)) {
+                  if (name.startsWith(owner + "/")) { // case may not matter to the database
                     int slash = name.indexOf('/');
                     newest.put(
                         new KeysetId(name.substring(0, slash), name.substring(slash + 1)),

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.autoconfigure;
 
+import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -11,46 +12,51 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
 
-/** Applications on Vault whose owner is their name. */
+/** When a server creates keys in Vault, with the policy that Latchkey prints. */
 final class OwnersIntegrationTests {
 
   private static final String OWNER = "latchkey.owner=shop";
 
   private final BaoServer server = BaoServer.shared();
 
+  private final String mount = server.mountKv(2);
+
   private final String[] shop = {
     "spring.application.name=shop",
     "latchkey.vault.uri=" + server.uri(),
-    "latchkey.store.vault.mount=" + server.mountKv(2),
+    "latchkey.store.vault.mount=" + mount,
     "latchkey.store.vault.transit-mount=" + server.mountTransit(),
     "latchkey.keysets.orders.template=AES256_GCM"
   };
 
-  @Test
-  void needsAnOwnerOnlyForItsFirstKeysetWithThePrintedPolicy() {
-    fails(withPrintedPolicy(), "Keyset orders is not created without latchkey.owner");
+  private final String line = "latchkey.store.create-keys-at=vault:%s/latchkey/shop".formatted(mount);
 
-    starts(withPrintedPolicy(OWNER));
+  @Test
+  void needsTheLineOnlyForTheFirstKeysetOfAnOwnerAtAPath() {
+    fails(withPrintedPolicy(OWNER), "create-keys-at is not set");
+
+    starts(withPrintedPolicy(line));
     starts(withPrintedPolicy("latchkey.keysets.added.template=AES256_GCM"));
-    fails(withPrintedPolicy("spring.application.name=shop-api"), "without latchkey.owner");
+    fails(withPrintedPolicy(line, "spring.application.name=shop-api"), "names another place");
+    fails(withPrintedPolicy(line, OWNER + "-prod"), "names another place");
+    fails(withPrintedPolicy(line, "latchkey.store.vault.path=keys"), "names another place");
   }
 
   @Test
-  void namesTheEarlierOwnerWhenItMayListTheStore() {
-    ApplicationContextRunner developer = application(server.rootToken());
+  void createsTheFirstKeysOfAProfileOnlyWithAnOwner() {
+    fails(withPrintedPolicy(line, "spring.profiles.active=live"), "latchkey.owner is not set");
 
-    starts(developer);
-    fails(developer.withPropertyValues("spring.application.name=shop-api"), "its keys for 'shop'");
+    starts(withPrintedPolicy(line, "spring.profiles.active=live", OWNER));
   }
 
   @Test
   void opensTheKeysOfProductionInStagingOnlyWithAnOwner() {
-    starts(withPrintedPolicy(OWNER));
+    starts(withPrintedPolicy(line));
 
     starts(withPrintedPolicy("spring.profiles.active=prod"));
     fails(withPrintedPolicy("spring.profiles.active=staging"), "'staging' would share its keys");
     starts(withPrintedPolicy("spring.profiles.active=staging", OWNER));
-    starts(withPrintedPolicy("spring.profiles.active=staging", OWNER + "-staging"));
+    starts(withPrintedPolicy("spring.profiles.active=staging", OWNER + "-staging", line + "-staging"));
   }
 
   private ApplicationContextRunner withPrintedPolicy(String... properties) {
@@ -63,6 +69,7 @@ final class OwnersIntegrationTests {
   private ApplicationContextRunner application(String token) {
     return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
+        .withInitializer(it -> ProcessKind.SERVER.assumeIn(it.getEnvironment()))
         .withPropertyValues(shop)
         .withPropertyValues("latchkey.vault.token=" + token);
   }

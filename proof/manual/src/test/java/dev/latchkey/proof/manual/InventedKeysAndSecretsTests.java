@@ -21,7 +21,7 @@ import dev.latchkey.action.internal.ActionRun;
 import dev.latchkey.jjwt.JjwtKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.proof.manual.training.WithoutDatabase;
-import dev.latchkey.property.internal.TrainingSigns;
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;

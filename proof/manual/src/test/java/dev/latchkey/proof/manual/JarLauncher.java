@@ -1,5 +1,9 @@
 package dev.latchkey.proof.manual;
 
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.Arrays;
@@ -12,12 +16,18 @@ import java.util.jar.JarFile;
  */
 final class JarLauncher {
 
+  /** The variable that hides this project's tests, which would make the application a test. */
+  static final String PACKAGED = "PACKAGED";
+
   private JarLauncher() {}
 
   /** Takes the jar, and its arguments. */
   public static void main(String[] words) throws Throwable {
     System.setProperty("java.class.path", words[0]);
     System.setProperty("sun.java.command", String.join(" ", words));
+    if (System.getenv(PACKAGED) != null) {
+      Thread.currentThread().setContextClassLoader(new WithoutDirectories());
+    }
     String name;
     try (JarFile jar = new JarFile(words[0])) {
       name = jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
@@ -27,5 +37,13 @@ final class JarLauncher {
         .findStatic(main, "main", MethodType.methodType(void.class, String[].class))
         .asFixedArity()
         .invokeExact(Arrays.copyOfRange(words, 1, words.length));
+  }
+
+  private static final class WithoutDirectories extends ClassLoader {
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+      return name.isEmpty() ? Collections.emptyEnumeration() : super.getResources(name);
+    }
   }
 }

@@ -2,7 +2,7 @@ package dev.latchkey.proof.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.property.internal.TrainingSigns;
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.boot.SpringApplication;

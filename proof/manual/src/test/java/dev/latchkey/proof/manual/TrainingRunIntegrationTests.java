@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.latchkey.proof.manual.training.Club;
 import dev.latchkey.proof.manual.training.Member;
 import dev.latchkey.proof.manual.training.Members;
-import dev.latchkey.property.internal.TrainingSigns;
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.ActionJvm;
 import dev.latchkey.test.internal.RecordingProxy;

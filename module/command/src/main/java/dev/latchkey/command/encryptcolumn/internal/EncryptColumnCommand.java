@@ -1,5 +1,8 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.command.internal.MissingProviders;
+import dev.latchkey.check.internal.FirstKeys;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
@@ -131,12 +134,14 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
+    ProcessKind.expected(environment).assumeIn(environment);
     List<AttributeDescription> attributes =
         new ApplicationClasses(project.build(), classes, reach(), console)
             .attributes(environment, withPause);
     OperatorStore backend = open(environment);
 
     Rollout.Outcome outcome;
+    PlaceOfKeys place;
     try (backend) {
       new PropertyLookups(
               environment,
@@ -162,6 +167,9 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   new Rollout.Options(apply, concurrently, withPause),
                   this::report),
               ofStore);
+      place =
+          PlaceOfKeys.find(project, MissingProviders.firstKeysIn(environment), backend, database,
+              attributes.stream().map(AttributeDescription::keyset).toList());
     } catch (SQLException ex) {
       throw new LatchkeyException(
           "The database failed: " + ex.getMessage(),
@@ -174,6 +182,9 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       printHeldBack();
     }
     Changes.allOrNone(changes -> write(outcome, environment, changes));
+    if (!decrypt && removed == null) {
+      Changes.allOrNone(changes -> place.handle(writeProperties && outcome.isAllPlain(), console, changes));
+    }
     if (summarizes) {
       heldBack.clear();
       console.line("");

@@ -170,6 +170,7 @@ public final class InitCommand implements Callable<Integer> {
         setup.addDatabaseStore();
       }
     }
+    setup.addPlaceOfKeys();
   }
 
   private void askForServer() {

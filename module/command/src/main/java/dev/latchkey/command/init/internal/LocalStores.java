@@ -15,7 +15,7 @@ import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +161,7 @@ record LocalStores(Project project, Profile deployed) {
 
   private Optional<Profile> development() {
     return Stream.concat(
-            Development.PROFILES.stream().filter(this::exists), Stream.of("dev", "local"))
+            ProcessKind.DEVELOPER_PROFILES.stream().filter(this::exists), Stream.of("dev", "local"))
         .filter(each -> !deployed.activates(each))
         .findFirst()
         .flatMap(each -> Profile.ifReadable(project, each));

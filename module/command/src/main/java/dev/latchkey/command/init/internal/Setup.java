@@ -1,5 +1,6 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.check.internal.FirstKeys;
 import static dev.latchkey.command.init.internal.Profile.KMS;
 import static dev.latchkey.command.init.internal.Profile.OWNER;
 import static dev.latchkey.command.init.internal.Profile.SEALED;
@@ -21,7 +22,7 @@ import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ final class Setup {
     if (isOther && profile.owns(VAULT) && !profile.text(VAULT).contains("${")) {
       refuse(VAULT, "another Vault");
     }
-    add(OWNER, name());
+    addOwner();
     add(VAULT, address);
     addPlaceOfJoined(VAULT);
     if (!isSetUpWithoutType()) {
@@ -141,6 +142,23 @@ final class Setup {
       keys.addCertificate(resource, authority);
       add(BUNDLE, "vault");
       add("spring.ssl.bundle.pem.vault.truststore.certificate", "classpath:" + resource);
+    }
+  }
+
+  /** An owner that all profiles get does not keep environments apart, whatever its text. */
+  private void addOwner() throws IOException {
+    if (!profile.owns(OWNER) || !FirstKeys.in(profile.environment()).hasChosenOwner()) {
+      String owner = name();
+      properties.add(profile.name(), OWNER, owner);
+      added.put(OWNER, owner);
+    }
+  }
+
+  /** Lets the first startup create keys in the store that the profile has after the setup. */
+  void addPlaceOfKeys() throws IOException {
+    FirstKeys first = FirstKeys.in(Environments.overridden(profile.environment(), Map.copyOf(added)));
+    if (!first.store().equals("memory") && !first.isRelative() && !isSetUpWithoutType()) {
+      add(FirstKeys.PROPERTY, first.place());
     }
   }
 
@@ -216,7 +234,7 @@ final class Setup {
 
   void addSealedFile() throws IOException {
     refuse(VAULT, "a sealed file");
-    add(OWNER, name());
+    addOwner();
     String resource = resource(".sealed");
     add(SEALED, "classpath:" + resource);
     if (text(SEALED).equals("classpath:" + resource)) {
@@ -297,7 +315,7 @@ final class Setup {
   }
 
   private boolean isSetForDevelopers(String property) {
-    return Development.PROFILES.stream()
+    return ProcessKind.DEVELOPER_PROFILES.stream()
         .flatMap(each -> Profile.ifReadable(project, each).stream())
         .anyMatch(each -> each.owns(property));
   }

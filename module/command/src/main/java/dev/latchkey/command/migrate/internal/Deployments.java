@@ -8,7 +8,7 @@ import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -142,7 +142,7 @@ public final class Deployments {
   }
 
   private static boolean isDeployable(String profiles) {
-    return !profiles.matches("|default|test") && !Development.PROFILES.contains(profiles);
+    return !profiles.matches("|default|test") && !ProcessKind.DEVELOPER_PROFILES.contains(profiles);
   }
 
   boolean activateBoth(Activation first, Activation second) {

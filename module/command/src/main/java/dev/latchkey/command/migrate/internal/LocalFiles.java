@@ -7,7 +7,7 @@ import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.scan.GitHistory;
-import dev.latchkey.store.internal.disk.Development;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ record LocalFiles(Path directory, Set<String> names) {
   private static boolean isForDevelopment(
       ImportLocation location, List<ConfigurationFile> configuration) {
     return configuration.stream()
-        .filter(it -> it.profile() != null && Development.PROFILES.contains(it.profile()))
+        .filter(it -> it.profile() != null && ProcessKind.DEVELOPER_PROFILES.contains(it.profile()))
         .anyMatch(it -> location.paths().anyMatch(it.file().name()::equals));
   }
 

@@ -107,6 +107,29 @@ class PauseSetupIntegrationTests extends ClubProject {
   }
 
   @Test
+  void writesThePlaceOfTheFirstKeysOnlyForANewEnvironment() throws IOException {
+    usePostgres();
+    createMembers();
+    String store = "latchkey.store.type=jdbc\nlatchkey.kms.type=master-key\nlatchkey.owner=club\n";
+    Path prod = write("application-prod.properties", store);
+    String line = "latchkey.store.create-keys-at=jdbc:latchkey_keysets/club";
+
+    assertThat(pause("--profiles=prod").out()).contains("will not start yet", line);
+    jdbc.execute("insert into club_member values (2, 'lk:%s')".formatted("A".repeat(48)));
+    assertThat(pause("--profiles=prod", "--write-properties").out()).contains(line);
+    assertThat(prod).hasContent(store);
+
+    jdbc.execute("delete from club_member where id = 2");
+    pause("--profiles=prod", "--write-properties");
+    assertThat(prod).content().contains(line);
+    assertThat(pause("--profiles=prod").out()).doesNotContain(line);
+
+    write("application-prod.properties", store + line + "-before");
+    assertThat(pause("--profiles=prod", "--write-properties").out()).contains("will not start yet");
+    assertThat(prod).hasContent(store + line + "-before");
+  }
+
+  @Test
   void createsTheTableOfTheKeysetsOnPostgres() throws IOException {
     usePostgres();
     createsTheTableOnce();

@@ -51,13 +51,15 @@ public final class Rollout {
    * @param next the statements that can run now; null if there are none
    * @param properties those that the configuration lacks for a pause, in order
    * @param summary replaces the report once {@code next} is saved; empty unless that is a pause's
+   * @param isAllPlain whether every column that is to be encrypted is known to have no ciphertext
    */
   public record Outcome(
       boolean isDone,
       boolean hasWork,
       @Nullable MigrationFile next,
       Map<String, String> properties,
-      List<String> summary) {}
+      List<String> summary,
+      boolean isAllPlain) {}
 
   private final List<AttributeDescription> attributes;
   private final DataSource database;
@@ -135,7 +137,9 @@ public final class Rollout {
                     out.summary().stream(),
                     new PauseSummary(plan, pause).lines(this::hasModeProperty))
                 .toList()
-            : List.of());
+            : List.of(),
+        positions.size() == attributes.size()
+            && positions.stream().allMatch(it -> it.counts().plain() == it.counts().total()));
   }
 
   /** Takes the way back, for the columns that are in {@link Plaintext#WRITE}. */
@@ -275,7 +279,7 @@ public final class Rollout {
   }
 
   private Outcome conclude(boolean isDone, boolean hasWork, Instructions steps) {
-    return new Outcome(isDone, hasWork, print(steps), Map.of(), List.of());
+    return new Outcome(isDone, hasWork, print(steps), Map.of(), List.of(), false);
   }
 
   /** Returns the statements that can run now. */

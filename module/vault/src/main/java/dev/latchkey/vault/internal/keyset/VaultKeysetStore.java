@@ -140,11 +140,6 @@ public final class VaultKeysetStore implements ListingKeysetStore {
   }
 
   @Override
-  public Optional<List<String>> ownersOf(String keyset) {
-    return new KeysetOwners(connection, mount, path).of(keyset);
-  }
-
-  @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     if (content.length() > MAX_LENGTH) {
       throw new ValueTooLargeException(

@@ -1,5 +1,6 @@
-package dev.latchkey.property.internal;
+package dev.latchkey.store.internal.disk;
 
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.test.internal.process.JavaProcess;
