@@ -1,5 +1,6 @@
 package dev.latchkey.store;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
@@ -153,8 +154,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   /** In memory, the settings of the stores and KMSs that a test replaces need not resolve. */
   private static <T> T bind(String group, Class<T> type, StoreContext context) {
-    String store = EffectiveProperty.text(STORE + ".type", context.environment());
-    return store.equalsIgnoreCase(MemoryStoreProvider.TYPE)
+    return StoreChoice.in(context.environment()).named().equals(MemoryStoreProvider.TYPE)
         ? Binder.get(context.environment()).bindOrCreate(group, type)
         : context.bind(group, type);
   }

@@ -1,5 +1,6 @@
 package dev.latchkey.action.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
 
 import dev.latchkey.LatchkeyException;
@@ -240,7 +241,7 @@ final class Action {
 
   /** An application without Vault may have no store to open. */
   private Gaps policyGaps() {
-    if (EffectiveProperty.text("latchkey.vault.uri", context.getEnvironment()).isBlank()) {
+    if (!StoreChoice.hasVault(context.getEnvironment())) {
       return Gaps.NONE;
     }
     try {

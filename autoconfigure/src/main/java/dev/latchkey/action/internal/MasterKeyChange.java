@@ -1,5 +1,6 @@
 package dev.latchkey.action.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.JarCommands;
@@ -112,8 +113,7 @@ record MasterKeyChange(
   private MasterKeyChange withOtherProfiles(ConfigurableApplicationContext context) {
     if (given.size() < 2
         || (keysets.isEmpty()
-            && !"master-key"
-                .equalsIgnoreCase(context.getEnvironment().getProperty("latchkey.kms.type")))) {
+            && !StoreChoice.in(context.getEnvironment()).kms().equals("master-key"))) {
       return this;
     }
     OtherKeysets others = OtherKeysets.in(context);

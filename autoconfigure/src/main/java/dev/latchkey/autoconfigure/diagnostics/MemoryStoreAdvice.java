@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.AccessRefusedException;
 import dev.latchkey.internal.Causes;
@@ -18,8 +19,6 @@ import org.springframework.core.env.Environment;
  * that has inherited it from tests. Only tests are offered it, since it loses every key.
  */
 final class MemoryStoreAdvice {
-
-  private static final String STORE = "latchkey.store.type";
 
   @SuppressWarnings("InlineFormatString") // too long to read where it is used
   private static final String FOR_TESTS =

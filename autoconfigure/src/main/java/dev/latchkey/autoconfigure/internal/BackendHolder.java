@@ -193,7 +193,7 @@ public final class BackendHolder implements AutoCloseable {
   /** An embedded store is quick, and would be created although startup may still fail. */
   private boolean mayReadAhead(String prefix) {
     return !SourceRegistry.storeHas(prefix)
-        || environment.containsProperty("latchkey.vault.uri")
+        || environment.containsProperty(StoreChoice.VAULT)
         || SecretsWithoutStore.in(environment).isPresent();
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.key;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Create;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Keyset;
@@ -72,7 +73,7 @@ record IgnoredKeysetSettings(
   }
 
   private void ofOtherStores(String store) {
-    String kms = settings.environment().getProperty(KMS + ".type", "").toLowerCase(Locale.ROOT);
+    String kms = StoreChoice.in(settings.environment()).kms();
     String own = STORE + "." + store;
     String otherKms = "it is for a KMS that latchkey.kms.type does not select. Remove it";
     List<String> effective =

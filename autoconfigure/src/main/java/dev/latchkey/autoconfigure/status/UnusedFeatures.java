@@ -1,5 +1,7 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.secret.SecretValue;
@@ -18,7 +20,7 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
     if (!EffectiveProperty.existsBelow("latchkey", settings.environment())) {
       return;
     }
-    if ("memory".equalsIgnoreCase(settings.environment().getProperty("latchkey.store.type"))) {
+    if (InMemory.isSelected(settings.environment())) {
       ofClients(); // a test has replaced the servers that the other settings are for
       return;
     }
@@ -34,7 +36,7 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
     }
     String reason = "the application has no keysets. Add one under latchkey.keysets, or remove it";
     List<String> effective = new ArrayList<>();
-    if (settings.isSet("latchkey.vault.uri")) {
+    if (settings.isSet(StoreChoice.VAULT)) {
       effective.add("latchkey.rotation.max-staleness"); // limits the age of Vault's proofs
     }
     if (settings.isSetInAny("latchkey.secrets", "max-age")) {
@@ -47,7 +49,7 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
 
   /** An import may have an address of its own, and take the other settings from here. */
   private void ofVault() {
-    if (!settings.isSet("latchkey.vault.uri")
+    if (!settings.isSet(StoreChoice.VAULT)
         && !settings.isSetInAny("latchkey.keysets", "import.vault.uri")) {
       settings.warnOfGroup(
           "latchkey.vault.uri is not set, so Latchkey does not use Vault. Set the address, or remove it",

@@ -1,5 +1,8 @@
 package dev.latchkey.autoconfigure.test;
 
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
@@ -35,11 +38,9 @@ record MemoryOnly(List<String> secrets) {
   private static final String ENABLED = "latchkey.enabled";
 
   static final String MEMORY = "memory";
-  static final String STORE = "latchkey.store.type";
-  static final String KMS = "latchkey.kms.type";
 
   private static final List<ConfigurationPropertyName> SERVERS =
-      Stream.of(STORE, KMS, "latchkey.vault.uri").map(ConfigurationPropertyName::of).toList();
+      Stream.of(STORE, KMS, VAULT).map(ConfigurationPropertyName::of).toList();
 
   private static final String TESTER = "dev.latchkey.test.LatchkeyTester";
 

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.test;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.InMemory;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ record TestEnvironment(boolean isSlice, @Nullable MemoryOnly memoryOnly) {
   /** Overrides everything but the properties of the test itself. */
   private static void preferMemory(ConfigurableEnvironment environment) {
     MutablePropertySources sources = environment.getPropertySources();
-    Map<String, Object> properties = new HashMap<>(Map.of(MemoryOnly.STORE, MemoryOnly.MEMORY));
+    Map<String, Object> properties = new HashMap<>(Map.of(StoreChoice.STORE, MemoryOnly.MEMORY));
     MapPropertySource memory = new MapPropertySource(InMemory.SLICE_SOURCE, properties);
     if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
       sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, memory);
@@ -66,7 +67,7 @@ record TestEnvironment(boolean isSlice, @Nullable MemoryOnly memoryOnly) {
       sources.addLast(memory);
     }
     if (InMemory.isSelected(environment)) {
-      properties.put(MemoryOnly.KMS, MemoryOnly.MEMORY);
+      properties.put(StoreChoice.KMS, MemoryOnly.MEMORY);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.backup.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
@@ -33,11 +34,11 @@ public final class Drill {
 
   private static final Map<String, Object> IN_MEMORY =
       Map.of(
-          "latchkey.store.type",
+          StoreChoice.STORE,
           "memory",
-          "latchkey.kms.type",
+          StoreChoice.KMS,
           "memory",
-          "latchkey.vault.uri",
+          StoreChoice.VAULT,
           "",
           "latchkey.sealed-file",
           "",

@@ -1,5 +1,6 @@
 package dev.latchkey.backup.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.key.KeysetId;
@@ -44,9 +45,7 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
     RotationService rotation = context.getBean(RotationService.class);
     Environment environment = context.getEnvironment();
     if (rotation.store().isEmpty()
-        && Stream.of("latchkey.store.type", "latchkey.vault.uri")
-            .map(name -> EffectiveProperty.text(name, environment))
-            .noneMatch(StringUtils::hasText)) {
+        && StoreChoice.in(environment).named().isEmpty() && !StoreChoice.hasVault(environment)) {
       return new OtherKeysets(List.of(), true);
     }
     return besides(

@@ -1,5 +1,6 @@
 package dev.latchkey.check.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;
@@ -50,7 +51,7 @@ public final class ConfiguredPolicies {
   /** Sealed secrets need no policy, unless they are about to move to Vault. */
   private static Access withoutSealed(Access access, ConfigurableEnvironment environment) {
     if (SecretsWithoutStore.in(environment).isEmpty()
-        || !EffectiveProperty.text("latchkey.vault.uri", environment).isBlank()) {
+        || StoreChoice.hasVault(environment)) {
       return access;
     }
     return new Access(

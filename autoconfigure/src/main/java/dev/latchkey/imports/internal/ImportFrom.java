@@ -1,5 +1,6 @@
 package dev.latchkey.imports.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.imports.internal.format.KeyOptions;
 import dev.latchkey.internal.UserPaths;
@@ -177,17 +178,17 @@ public record ImportFrom(
    */
   Map<String, Object> storeProperties() {
     Map<String, Object> properties = new HashMap<>();
-    properties.put("latchkey.kms.type", ""); // the default of the store
+    properties.put(StoreChoice.KMS, ""); // the default of the store
     settings
         .keySet()
         .forEach(
             name ->
                 properties.put("latchkey." + name, "${%s.import.%s}".formatted(property, name)));
     if (kind == Kind.FILE_STORE) {
-      properties.put("latchkey.store.type", "file");
+      properties.put(StoreChoice.STORE, "file");
       properties.put("latchkey.store.file.directory", path().toString());
     } else {
-      properties.put("latchkey.store.type", location.substring(0, location.length() - 1));
+      properties.put(StoreChoice.STORE, location.substring(0, location.length() - 1));
     }
     return properties;
   }

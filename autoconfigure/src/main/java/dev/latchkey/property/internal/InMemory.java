@@ -22,7 +22,7 @@ public final class InMemory {
   private InMemory() {}
 
   public static boolean isSelected(Environment environment) {
-    return "memory".equalsIgnoreCase(environment.getProperty("latchkey.store.type"));
+    return "memory".equalsIgnoreCase(environment.getProperty(StoreChoice.STORE));
   }
 
   /** Whether keysets start with the same keys as in the other memory stores of this JVM. */
@@ -60,6 +60,6 @@ public final class InMemory {
   /** Whether a test's choice of memory takes precedence over the configuration that names a KMS. */
   public static boolean replacesKms(ConfigurableEnvironment environment) {
     return isTest(environment)
-        && EffectiveProperty.outranks("latchkey.store.type", "latchkey.kms.type", environment);
+        && EffectiveProperty.outranks(StoreChoice.STORE, StoreChoice.KMS, environment);
   }
 }

@@ -34,6 +34,11 @@ public record StoreChoice(String named, String kms, boolean namesVault) {
     return PROPERTIES.stream().anyMatch(it -> EffectiveProperty.find(it, environment).isPresent());
   }
 
+  /** Returns whether the address of Vault has a text. An empty address turns Vault off. */
+  public static boolean hasVault(Environment environment) {
+    return !EffectiveProperty.text(VAULT, environment).isBlank();
+  }
+
   /** Returns the type of the store, which may be the default. */
   public String type() {
     return !named.isEmpty() ? named : namesVault ? "vault" : "file";

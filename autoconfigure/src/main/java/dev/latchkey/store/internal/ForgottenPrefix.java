@@ -1,5 +1,6 @@
 package dev.latchkey.store.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretSource;
 import org.slf4j.Logger;
@@ -20,7 +21,7 @@ public final class ForgottenPrefix {
   public static void warnOf(SecretSource source, Environment environment) {
     Class<?> type = AopUtils.getTargetClass(source);
     if (ClassUtils.getMethod(type, "prefix").getDeclaringClass() == SecretSource.class
-        && StringUtils.hasText(EffectiveProperty.text("latchkey.vault.uri", environment))) {
+        && StoreChoice.hasVault(environment)) {
       logger.warn(
           "{} answers vault@ references instead of the server at latchkey.vault.uri, because it"
               + " does not override prefix(). Return a prefix of its own there, or \"vault\" if"

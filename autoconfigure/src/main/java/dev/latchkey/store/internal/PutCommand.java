@@ -1,5 +1,6 @@
 package dev.latchkey.store.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Locale;
@@ -32,9 +33,7 @@ public interface PutCommand {
   static String missing(Environment environment) {
     return "latchkey secret put --missing"
         + options(environment)
-        + (EffectiveProperty.text("latchkey.vault.uri", environment).isEmpty()
-            ? ""
-            : " --store vault");
+        + (StoreChoice.hasVault(environment) ? " --store vault" : "");
   }
 
   private static String options(Environment environment) {

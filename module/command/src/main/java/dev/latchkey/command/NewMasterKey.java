@@ -1,5 +1,6 @@
 package dev.latchkey.command;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
@@ -178,6 +179,6 @@ record NewMasterKey(Project project, Console console, String keyFile) {
   }
 
   private static boolean wrapsKeysets(ConfigurableEnvironment environment) {
-    return Environments.text("latchkey.kms.type", environment).equalsIgnoreCase(SealedSettings.KMS);
+    return StoreChoice.in(environment).kms().equals(SealedSettings.KMS);
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.command;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
@@ -78,12 +79,12 @@ final class PolicyCommand implements Callable<Integer> {
 
   /** A database has no default KMS, but a deployment may choose the KMS in a variable. */
   private ConfigurableEnvironment withKms(ConfigurableEnvironment environment) {
-    if (!Environments.text("latchkey.store.type", environment).equalsIgnoreCase("jdbc")
-        || !Environments.text("latchkey.kms.type", environment).isEmpty()) {
+    StoreChoice store = StoreChoice.in(environment);
+    if (!store.named().equals("jdbc") || !store.kms().isEmpty()) {
       return environment;
     }
     console.note("latchkey.kms.type is not set, so this policy assumes transit.");
-    return Environments.overridden(environment, Map.of("latchkey.kms.type", "transit"));
+    return Environments.overridden(environment, Map.of(StoreChoice.KMS, "transit"));
   }
 
   /** A deployment may set Vault's address in a variable. The policy does not depend on it. */
@@ -95,7 +96,7 @@ final class PolicyCommand implements Callable<Integer> {
                 .isEmpty();
     return readsVault
         ? Environments.overridden(
-            environment, Map.of("latchkey.vault.uri", "https://vault.example.org:8200"))
+            environment, Map.of(StoreChoice.VAULT, "https://vault.example.org:8200"))
         : environment;
   }
 

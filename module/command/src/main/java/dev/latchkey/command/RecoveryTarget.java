@@ -1,5 +1,6 @@
 package dev.latchkey.command;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.Console;
@@ -48,8 +49,8 @@ final class RecoveryTarget {
   /** A forgotten profile must not put the keys of production into a developer's store. */
   private static String configured(ConfigurableEnvironment environment, Recovery recovery) {
 
-    String type = Environments.text("latchkey.store.type", environment).toLowerCase(Locale.ROOT);
-    String kms = Environments.text("latchkey.kms.type", environment).toLowerCase(Locale.ROOT);
+    String type = StoreChoice.in(environment).named();
+    String kms = StoreChoice.in(environment).kms();
     if (!recovery.hasKeysets() && SecretStore.sealed.isNamedIn(environment)) {
       // the table may have keysets that are newer than the file
       return type.equals("jdbc") && kms.equals("master-key") ? type : SecretStore.sealed.name();
@@ -66,7 +67,7 @@ final class RecoveryTarget {
     if (!type.isEmpty()) {
       return type;
     }
-    if (!Environments.text("latchkey.vault.uri", environment).isEmpty()) {
+    if (StoreChoice.hasVault(environment)) {
       return SecretStore.vault.name();
     }
     if (environment.containsProperty("latchkey.store.file.directory")) {

@@ -1,5 +1,7 @@
 package dev.latchkey.file;
 
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.disk.ApplicationClass;
@@ -39,9 +41,7 @@ record DirectoryChoice(Path used, @Nullable Path hidden) {
   }
 
   static boolean isConfigured(StoreContext context) {
-    return Binder.get(context.environment())
-        .bind(FileStoreProperties.PREFIX + ".directory", String.class)
-        .isBound();
+    return EffectiveProperty.find(StoreChoice.DIRECTORY, context.environment()).isPresent();
   }
 
   void warnOfHiddenStore() {

@@ -1,5 +1,6 @@
 package dev.latchkey.file;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.file.internal.Host;
 import dev.latchkey.file.internal.StoreLocation;
 import dev.latchkey.internal.problem.Problem;
@@ -41,10 +42,9 @@ record EmbeddedStoreGuard(List<Problem> problems) implements Connection, Problem
 
   /** Whether the store is meant to be lost: in a preview or a drill. */
   static boolean isThrowaway(Path configured, Environment environment) {
-    Binder binder = Binder.get(environment);
+    StoreChoice store = StoreChoice.in(environment);
     boolean isDrill = // its options turn off the server and the KMS of production
-        "".equals(binder.bind("latchkey.vault.uri", String.class).orElse(null))
-            && "file".equals(binder.bind("latchkey.kms.type", String.class).orElse(null));
+        store.namesVault() && !StoreChoice.hasVault(environment) && store.kms().equals("file");
     return Disks.isThrowaway(configured) || isDrill;
   }
 

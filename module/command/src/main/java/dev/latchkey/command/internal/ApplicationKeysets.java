@@ -1,6 +1,6 @@
 package dev.latchkey.command.internal;
 
-import static dev.latchkey.command.internal.MissingProviders.KMS;
+import dev.latchkey.property.internal.StoreChoice;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.sealed.internal.SealedSettings;
@@ -51,7 +51,7 @@ public record ApplicationKeysets(ConfigurableEnvironment environment) {
   }
 
   private boolean lacksMasterKey() {
-    return Environments.text(KMS, environment).equalsIgnoreCase(SealedSettings.KMS)
+    return StoreChoice.in(environment).kms().equals(SealedSettings.KMS)
         && SealedSettings.keys(environment).isEmpty();
   }
 }

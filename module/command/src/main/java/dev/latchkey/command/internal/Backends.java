@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.check.internal.FirstKeys;
 import static dev.latchkey.command.internal.MissingProviders.STAND_IN;
 
@@ -53,10 +54,10 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
   /** The properties that select a store and a KMS, and no other place for secrets. */
   private static Map<String, Object> only(String store, String kms) {
     Map<String, Object> properties =
-        new HashMap<>(Map.of(MissingProviders.STORE, store, MissingProviders.KMS, kms));
+        new HashMap<>(Map.of(StoreChoice.STORE, store, StoreChoice.KMS, kms));
     properties.put(SealedSettings.FILE, "");
     if (!store.equals(SecretStore.vault.name())) {
-      properties.put("latchkey.vault.uri", "");
+      properties.put(StoreChoice.VAULT, "");
     }
     return properties;
   }

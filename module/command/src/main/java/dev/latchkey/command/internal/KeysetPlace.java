@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -8,9 +9,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Where a configuration stores its keysets, and which KMS wraps them. */
 public final class KeysetPlace {
-
-  private static final String STORE = "latchkey.store.type";
-  private static final String KMS = "latchkey.kms.type";
 
   private KeysetPlace() {}
 
@@ -22,11 +20,11 @@ public final class KeysetPlace {
           String text = Environments.text(property, environment).replaceAll("^/|/$", "");
           place.put(property, text.isEmpty() ? fallback : text);
         };
-    add.accept(STORE, SecretStore.vault.isNamedIn(environment) ? "vault" : "file");
-    add.accept(KMS, "vault".equalsIgnoreCase(place.get(STORE)) ? "transit" : "");
-    place.replaceAll((property, type) -> type.toLowerCase(Locale.ROOT));
+    StoreChoice store = StoreChoice.in(environment);
+    place.put(StoreChoice.STORE, store.type());
+    place.put(StoreChoice.KMS, store.kms().isEmpty() && store.type().equals("vault") ? "transit" : store.kms());
     if (place.containsValue("vault") || place.containsValue("transit")) {
-      add.accept("latchkey.vault.uri", "");
+      add.accept(StoreChoice.VAULT, "");
       add.accept("latchkey.vault.namespace", "");
       add.accept("latchkey.store.vault.mount", "secret");
       add.accept("latchkey.store.vault.path", "latchkey");

@@ -1,5 +1,8 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import dev.latchkey.check.internal.FirstKeys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -30,9 +33,6 @@ import org.springframework.util.ClassUtils;
  */
 public record MissingProviders(ApplicationResources resources) {
 
-  static final String STORE = "latchkey.store.type";
-  static final String KMS = "latchkey.kms.type";
-
   /** The type of a store or a KMS that opens nothing until it is used. */
   static final String STAND_IN = "bean";
 
@@ -41,8 +41,8 @@ public record MissingProviders(ApplicationResources resources) {
   /** The properties with which everything opens but the missing store and KMS. */
   Map<String, Object> standIns(ConfigurableEnvironment environment) {
     Map<String, Object> values = new HashMap<>();
-    String store = Environments.text(STORE, environment).toLowerCase(Locale.ROOT);
-    String kms = Environments.text(KMS, environment).toLowerCase(Locale.ROOT);
+    String store = StoreChoice.in(environment).named();
+    String kms = StoreChoice.in(environment).kms();
     if (lacks("latchkey.kms.", kms, KmsProvider.class, KmsProvider::type)) {
       values.putAll(Map.of(KMS, STAND_IN, REPLACED, KMS + "=" + kms));
     }

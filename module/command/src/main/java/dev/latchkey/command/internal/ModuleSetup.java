@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.file.Comments;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
@@ -68,7 +69,7 @@ public final class ModuleSetup {
     return holds(
         it ->
             !SecretStore.isForServers(it)
-                && Environments.text(MissingProviders.STORE, it).matches("(?i)|file")
+                && Environments.text(StoreChoice.STORE, it).matches("(?i)|file")
                 && !Files.isDirectory(project.embeddedStore(it))
                 && usesStore(it, references(it)));
   }

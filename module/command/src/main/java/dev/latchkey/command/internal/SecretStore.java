@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.Optional;
@@ -21,14 +22,13 @@ public enum SecretStore {
     if (sealed.isNamedIn(environment)) {
       return Optional.of(sealed);
     }
-    String type = Environments.text(MissingProviders.STORE, environment);
-    if (!Environments.text("latchkey.vault.uri", environment).isEmpty()
-        || (type.isEmpty() ? vault.isNamedIn(environment) : type.equalsIgnoreCase(vault.name()))) {
+    StoreChoice store = StoreChoice.in(environment);
+    if (StoreChoice.hasVault(environment) || store.type().equals(vault.name())) {
       return Optional.of(vault);
     }
     return Optional.of(file)
         .filter(
-            it -> type.isEmpty() ? ProcessKind.allowsDevelopment(environment) : it.isNamedIn(environment));
+            it -> store.named().isEmpty() ? ProcessKind.allowsDevelopment(environment) : it.isNamedIn(environment));
   }
 
   /** Returns the application's store if the configuration says where it is. */
@@ -51,8 +51,8 @@ public enum SecretStore {
   /** Whether a configuration names this store. The embedded one can also be the default. */
   public boolean isNamedIn(ConfigurableEnvironment environment) {
     return switch (this) {
-      case vault -> environment.containsProperty("latchkey.vault.uri");
-      case file -> Environments.text("latchkey.store.type", environment).equalsIgnoreCase(name());
+      case vault -> StoreChoice.in(environment).namesVault();
+      case file -> StoreChoice.in(environment).named().equals(name());
       case sealed -> !Environments.text(SealedSettings.FILE, environment).isEmpty();
     };
   }

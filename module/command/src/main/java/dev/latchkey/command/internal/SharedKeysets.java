@@ -1,5 +1,8 @@
 package dev.latchkey.command.internal;
 
+import java.util.Map;
+import dev.latchkey.property.internal.StoreChoice;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.List;
@@ -11,8 +14,6 @@ import org.springframework.core.env.PropertySource;
 
 /** Finds other environments of a project that own the same keysets in the same Vault. */
 record SharedKeysets(Project project, ConfigurableEnvironment selected) {
-
-  private static final String VAULT = "latchkey.vault.uri";
 
   private static final String DATABASE = "spring.datasource.url";
 
@@ -72,26 +73,18 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
 
   /** Where the keysets are; empty unless the files say that they are in a certain Vault. */
   private static Optional<String> place(ConfigurableEnvironment environment) {
+    Map<String, String> place = KeysetPlace.of(environment);
     return EffectiveProperty.find(VAULT, environment)
-        .filter(
-            uri ->
-                !Environments.isOfUser(uri)
-                    && text("latchkey.store.type", "vault", environment).equalsIgnoreCase("vault"))
+        .filter(uri -> !Environments.isOfUser(uri) && StoreChoice.in(environment).type().equals("vault"))
         .map(
-            uri ->
+            _ ->
                 String.join(
                     " ",
-                    text(VAULT, "", environment).toLowerCase(Locale.ROOT),
-                    text("latchkey.vault.namespace", "", environment),
-                    text("latchkey.store.vault.mount", "secret", environment),
-                    text("latchkey.store.vault.path", "latchkey", environment)))
-        .filter(place -> !place.startsWith(" ") && !place.contains("${"));
-  }
-
-  private static String text(
-      String property, String fallback, ConfigurableEnvironment environment) {
-    String text = Environments.text(property, environment).replaceAll("^/|/$", "");
-    return text.isEmpty() ? fallback : text;
+                    place.getOrDefault(VAULT, "").toLowerCase(Locale.ROOT),
+                    place.get("latchkey.vault.namespace"),
+                    place.get("latchkey.store.vault.mount"),
+                    place.get("latchkey.store.vault.path")))
+        .filter(text -> !text.startsWith(" ") && !text.contains("${"));
   }
 
   private static List<String> owned(ConfigurableEnvironment environment) {

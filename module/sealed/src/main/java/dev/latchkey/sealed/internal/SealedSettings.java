@@ -1,5 +1,6 @@
 package dev.latchkey.sealed.internal;
 
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
@@ -40,8 +41,6 @@ public final class SealedSettings {
   public static final String KMS = "master-key";
 
   private static final String KEY_PROPERTY = "latchkey.master-key";
-
-  private static final String VAULT = "latchkey.vault.uri";
 
   private SealedSettings() {}
 

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.autoconfigure;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -20,7 +21,6 @@ import org.springframework.util.StringUtils;
 final class VaultStoreProvider implements StoreProvider {
 
   private static final String TYPE = "vault";
-  private static final String URI = LatchkeyVaultProperties.PREFIX + ".uri";
   private static final String REQUIRED_BY = "latchkey.store.type=" + TYPE;
 
   @Override
@@ -30,7 +30,7 @@ final class VaultStoreProvider implements StoreProvider {
 
   @Override
   public boolean isDefault(StoreContext context) {
-    return EffectiveProperty.find(URI, context.environment()).isPresent();
+    return StoreChoice.in(context.environment()).namesVault();
   }
 
   @Override
@@ -45,10 +45,10 @@ final class VaultStoreProvider implements StoreProvider {
 
   @Override
   public @Nullable SecretSource secrets(StoreContext context, boolean storesKeysets) {
-    if (storesKeysets || hasServer(context)) {
+    if (storesKeysets || StoreChoice.hasVault(context.environment())) {
       return VaultAccess.of(context).secrets(REQUIRED_BY);
     }
-    if (EffectiveProperty.find("latchkey.store.type", context.environment()).isEmpty()) {
+    if (StoreChoice.in(context.environment()).named().isEmpty()) {
       IgnoredVariables.warn(context);
     }
     return null;
@@ -56,13 +56,9 @@ final class VaultStoreProvider implements StoreProvider {
 
   @Override
   public StorePolicies policies(StoreContext context, boolean storesKeysets) {
-    return storesKeysets || hasServer(context)
+    return storesKeysets || StoreChoice.hasVault(context.environment())
         ? VaultAccess.of(context).storingKeysets(storesKeysets)
         : StorePolicies.NONE;
-  }
-
-  private static boolean hasServer(StoreContext context) {
-    return StringUtils.hasText(EffectiveProperty.text(URI, context.environment()));
   }
 
   static final class Transit implements KmsProvider {

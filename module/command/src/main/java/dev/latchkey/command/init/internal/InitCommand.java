@@ -1,5 +1,6 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.InvalidArgumentException;
@@ -145,7 +146,7 @@ public final class InitCommand implements Callable<Integer> {
   private void addStores(Profile profile, Setup setup) throws IOException {
     if (vault == null
         && !noServer
-        && !profile.owns(Profile.VAULT)
+        && !profile.owns(StoreChoice.VAULT)
         && (login != null || !profile.owns(Profile.SEALED))) {
       askForServer();
       checkOptions();
@@ -159,9 +160,9 @@ public final class InitCommand implements Callable<Integer> {
           "Nothing was changed. Use the form https://vault.example.org:8200.");
     }
     setup.addLocalStores();
-    if (vault != null || (!noServer && profile.owns(Profile.VAULT))) {
+    if (vault != null || (!noServer && profile.owns(StoreChoice.VAULT))) {
       setup.addVault(
-          vault == null ? profile.text(Profile.VAULT) : vault,
+          vault == null ? profile.text(StoreChoice.VAULT) : vault,
           login,
           authority == null ? null : project.usersPath(authority));
     } else {
@@ -199,7 +200,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     setup.warnings().forEach(each -> paragraphs.add("Warning: " + each));
     if (login != null
-        && !setup.text(Profile.VAULT).isEmpty()
+        && !setup.text(StoreChoice.VAULT).isEmpty()
         && !login.is(setup.text(Login.METHOD))) {
       paragraphs.add(
           "Warning: the profile keeps its login. To change it, set %s=%s there, and remove the settings of the old login."

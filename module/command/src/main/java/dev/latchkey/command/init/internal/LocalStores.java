@@ -1,8 +1,9 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.command.init.internal.Profile.NAME;
 import static dev.latchkey.command.init.internal.Profile.OWNER;
-import static dev.latchkey.command.init.internal.Profile.STORE;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import static dev.latchkey.property.internal.InMemory.SAME_KEYS;
 
 import dev.latchkey.command.internal.ImportedProfiles;
@@ -257,7 +258,7 @@ record LocalStores(Project project, Profile deployed) {
 
   private boolean testsUseEmbeddedStore() {
     return profilesOfTests().stream()
-        .noneMatch(it -> it.has(Profile.VAULT) || !it.text(STORE).matches("(?i)|file"));
+        .noneMatch(it -> it.has(StoreChoice.VAULT) || !it.text(STORE).matches("(?i)|file"));
   }
 
   private List<Profile> profilesOfTests() {

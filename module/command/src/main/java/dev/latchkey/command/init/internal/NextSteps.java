@@ -1,5 +1,6 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Project;
@@ -16,7 +17,7 @@ record NextSteps(Project project, Profile profile, Setup setup) {
   List<String> dependencies(boolean hasKeysets) throws IOException {
     MissingDependencies missing = new MissingDependencies(project.build());
     missing.require("latchkey-spring-boot-starter");
-    if (setup.text(Profile.STORE).equalsIgnoreCase("jdbc")) {
+    if (setup.text(StoreChoice.STORE).equalsIgnoreCase("jdbc")) {
       missing.require("latchkey-store-jdbc");
     }
     if (hasKeysets) {
@@ -45,7 +46,7 @@ record NextSteps(Project project, Profile profile, Setup setup) {
     String configured = setup.text("latchkey.store.jdbc.table");
     String name = configured.isEmpty() ? "latchkey_keysets" : configured;
     StoreTable table = new StoreTable(project.build(), profile.environment());
-    if (!setup.text(Profile.STORE).equalsIgnoreCase("jdbc") || table.isCreatedAtStartup()) {
+    if (!setup.text(StoreChoice.STORE).equalsIgnoreCase("jdbc") || table.isCreatedAtStartup()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -87,7 +88,7 @@ record NextSteps(Project project, Profile profile, Setup setup) {
   }
 
   String last() {
-    return setup.text(Profile.VAULT).isEmpty() && setup.text(Profile.SEALED).isEmpty()
+    return setup.text(StoreChoice.VAULT).isEmpty() && setup.text(Profile.SEALED).isEmpty()
         ? "Next, with the variables of this environment, run:\n\n    "
             + project.advice().command("check")
         : "Next, move the secrets from your configuration files to the store. To move those in environment variables too, add --env-file:\n\n    "

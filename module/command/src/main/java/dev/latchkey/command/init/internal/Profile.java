@@ -1,5 +1,7 @@
 package dev.latchkey.command.init.internal;
 
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyName;
@@ -26,9 +28,6 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
 
   static final String NAME = "spring.application.name";
   static final String OWNER = "latchkey.owner";
-  static final String STORE = "latchkey.store.type";
-  static final String KMS = "latchkey.kms.type";
-  static final String VAULT = "latchkey.vault.uri";
   static final String SEALED = SealedSettings.FILE;
 
   static Profile of(Project project, String name) {

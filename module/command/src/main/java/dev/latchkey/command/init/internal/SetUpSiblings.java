@@ -1,5 +1,6 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Sibling;
@@ -31,7 +32,7 @@ record SetUpSiblings(List<Sibling> all, Optional<Sibling> joined) {
     ConfigurableEnvironment files = Environments.onlyFiles(environment);
     return (files.containsProperty(Profile.OWNER)
             || EffectiveProperty.existsBelow("latchkey.keysets", files))
-        && Stream.of(Profile.STORE, Profile.VAULT, Profile.SEALED)
+        && Stream.of(StoreChoice.STORE, StoreChoice.VAULT, Profile.SEALED)
             .anyMatch(each -> !Environments.text(each, files).matches("(?i)|file|memory"));
   }
 

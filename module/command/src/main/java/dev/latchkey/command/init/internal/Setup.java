@@ -1,11 +1,12 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.check.internal.FirstKeys;
-import static dev.latchkey.command.init.internal.Profile.KMS;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.command.init.internal.Profile.OWNER;
 import static dev.latchkey.command.init.internal.Profile.SEALED;
-import static dev.latchkey.command.init.internal.Profile.STORE;
-import static dev.latchkey.command.init.internal.Profile.VAULT;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Environments;

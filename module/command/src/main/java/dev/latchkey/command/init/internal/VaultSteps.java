@@ -1,5 +1,6 @@
 package dev.latchkey.command.init.internal;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.Project;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.Locale;
 record VaultSteps(Project project, Profile profile, Setup setup) {
 
   List<String> all() {
-    if (setup.text(Profile.VAULT).isEmpty()) {
+    if (setup.text(StoreChoice.VAULT).isEmpty()) {
       return List.of();
     }
     List<String> steps = new ArrayList<>();
