@@ -1,12 +1,12 @@
 package dev.latchkey.store;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.Modules;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.internal.UnansweredReferences;

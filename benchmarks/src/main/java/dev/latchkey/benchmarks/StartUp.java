@@ -71,7 +71,11 @@ public final class StartUp {
   private static List<Application> applications(URI uri, String token, int paths) {
     List<String> lookups = lookups(uri, token, paths);
     List<String> keyset =
-        Stream.concat(lookups.stream(), Stream.of("--latchkey.keysets.orders.template=AES256_GCM", "--latchkey.store.create-keys-at=anywhere"))
+        Stream.concat(
+                lookups.stream(),
+                Stream.of(
+                    "--latchkey.keysets.orders.template=AES256_GCM",
+                    "--latchkey.store.create-keys-at=anywhere"))
             .toList();
     return List.of(
         new Application(EMPTY, WITHOUT_BOTH, List.of(), false),

@@ -119,7 +119,17 @@ record ArchitectureRules(String root) {
             "client",
             "check",
             "actuate");
-    house = room(house, "file", "check", "key", "secret", "store", "autoconfigure", "internal", "property");
+    house =
+        room(
+            house,
+            "file",
+            "check",
+            "key",
+            "secret",
+            "store",
+            "autoconfigure",
+            "internal",
+            "property");
     house = room(house, "directory", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "sealed", "key", "secret", "store", "internal", "property");
     house =

@@ -1,6 +1,5 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
 
 import dev.latchkey.LatchkeyException;
@@ -44,7 +43,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.property.internal.ActionLifecycle;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.ChecksPolicy;

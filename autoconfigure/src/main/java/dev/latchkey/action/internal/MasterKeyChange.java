@@ -1,6 +1,5 @@
 package dev.latchkey.action.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.JarCommands;
@@ -9,6 +8,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.MasterKeyIds;
 import java.util.ArrayList;

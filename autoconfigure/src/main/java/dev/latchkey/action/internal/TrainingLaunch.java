@@ -18,9 +18,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Keeps a {@linkplain dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns training run} away from every
- * store, KMS and source. Its database may be the real one, so the run protects it as an action
- * does.
+ * Keeps a {@linkplain dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns training run} away
+ * from every store, KMS and source. Its database may be the real one, so the run protects it as an
+ * action does.
  */
 final class TrainingLaunch implements BeanPostProcessor {
 

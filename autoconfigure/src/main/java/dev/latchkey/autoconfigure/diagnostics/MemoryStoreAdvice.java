@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
 import static dev.latchkey.property.internal.StoreChoice.STORE;
+
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.AccessRefusedException;
 import dev.latchkey.internal.Causes;

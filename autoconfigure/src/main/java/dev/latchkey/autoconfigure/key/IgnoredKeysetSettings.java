@@ -1,18 +1,17 @@
 package dev.latchkey.autoconfigure.key;
 
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Create;
 import dev.latchkey.autoconfigure.key.KeysetProperties.Keyset;
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -77,7 +76,8 @@ record IgnoredKeysetSettings(
     String own = STORE + "." + store;
     String otherKms = "it is for a KMS that latchkey.kms.type does not select. Remove it";
     List<String> effective =
-        new ArrayList<>(List.of(own, STORE + ".type", STORE + ".max-document-size", FirstKeys.PROPERTY));
+        new ArrayList<>(
+            List.of(own, STORE + ".type", STORE + ".max-document-size", FirstKeys.PROPERTY));
     effective.add(InMemory.SAME_KEYS); // for those tests of the application that are in memory
     if (KMS_IN_STORE.containsKey(kms)) {
       effective.add(KMS_IN_STORE.get(kms));

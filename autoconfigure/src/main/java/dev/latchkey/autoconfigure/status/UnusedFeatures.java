@@ -1,9 +1,9 @@
 package dev.latchkey.autoconfigure.status;
 
-import dev.latchkey.property.internal.InMemory;
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
+import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.ArrayList;

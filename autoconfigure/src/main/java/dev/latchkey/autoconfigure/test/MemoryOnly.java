@@ -1,8 +1,9 @@
 package dev.latchkey.autoconfigure.test;
 
-import static dev.latchkey.property.internal.StoreChoice.VAULT;
 import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;

@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure.test;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

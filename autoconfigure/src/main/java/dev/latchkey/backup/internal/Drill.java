@@ -1,12 +1,12 @@
 package dev.latchkey.backup.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOpener;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.latchkey.backup.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.key.KeysetId;
@@ -8,7 +7,7 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.ListingKeysetStore;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.util.Collection;
@@ -22,7 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /**
  * The keysets of an application that a command leaves out. Compares the command's own list with the
@@ -45,7 +43,8 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
     RotationService rotation = context.getBean(RotationService.class);
     Environment environment = context.getEnvironment();
     if (rotation.store().isEmpty()
-        && StoreChoice.in(environment).named().isEmpty() && !StoreChoice.hasVault(environment)) {
+        && StoreChoice.in(environment).named().isEmpty()
+        && !StoreChoice.hasVault(environment)) {
       return new OtherKeysets(List.of(), true);
     }
     return besides(

@@ -25,7 +25,8 @@ final class ChosenValues {
   /** Returns whether a property is set, and its value was chosen for this environment. */
   static boolean has(String property, Environment environment) {
     return EffectiveProperty.find(property, environment)
-        .filter(it -> !(it.getOrigin() instanceof PropertySourceOrigin at && isShared(at, environment)))
+        .filter(
+            it -> !(it.getOrigin() instanceof PropertySourceOrigin at && isShared(at, environment)))
         .isPresent();
   }
 
@@ -55,6 +56,7 @@ final class ChosenValues {
     ConfigurationPropertySource relaxed = ConfigurationPropertySource.from(document);
     return relaxed != null
         && Stream.of(ON_PROFILE, ON_PROFILE + "[0]")
-            .anyMatch(it -> relaxed.getConfigurationProperty(ConfigurationPropertyName.of(it)) != null);
+            .anyMatch(
+                it -> relaxed.getConfigurationProperty(ConfigurationPropertyName.of(it)) != null);
   }
 }

@@ -1,7 +1,5 @@
 package dev.latchkey.check.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.MissingKeyset;
 import dev.latchkey.internal.LostKeys;
@@ -15,9 +13,10 @@ import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
-import dev.latchkey.store.internal.InheritedStore;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +113,8 @@ public final class ConfigurationCheck {
     if (StoreChoice.in(environment).isEmbedded()) {
       return EmbeddedDeployment.check(environment);
     }
-    if (!ConfiguredPolicies.ownedKeysets(ConfiguredPolicies.withoutLookups(environment)).isEmpty()) {
+    if (!ConfiguredPolicies.ownedKeysets(ConfiguredPolicies.withoutLookups(environment))
+        .isEmpty()) {
       FirstKeys.in(environment).requireOwnKeysInStaging();
     }
     return Optional.empty();

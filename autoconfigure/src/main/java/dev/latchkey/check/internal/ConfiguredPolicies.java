@@ -1,13 +1,12 @@
 package dev.latchkey.check.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.BackupRecord;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connections;
@@ -50,8 +49,7 @@ public final class ConfiguredPolicies {
 
   /** Sealed secrets need no policy, unless they are about to move to Vault. */
   private static Access withoutSealed(Access access, ConfigurableEnvironment environment) {
-    if (SecretsWithoutStore.in(environment).isEmpty()
-        || StoreChoice.hasVault(environment)) {
+    if (SecretsWithoutStore.in(environment).isEmpty() || StoreChoice.hasVault(environment)) {
       return access;
     }
     return new Access(

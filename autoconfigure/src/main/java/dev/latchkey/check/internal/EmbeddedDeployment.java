@@ -1,6 +1,7 @@
 package dev.latchkey.check.internal;
 
 import static dev.latchkey.property.internal.StoreChoice.DIRECTORY;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.store.internal.disk.ProcessKind;

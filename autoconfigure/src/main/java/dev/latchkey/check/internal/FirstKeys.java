@@ -68,11 +68,16 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
                   text("latchkey.store.vault.mount", "secret"),
                   text("latchkey.store.vault.path", "latchkey"),
                   owner);
-      case "jdbc" -> "jdbc:%s/%s".formatted(text("latchkey.store.jdbc.table", "latchkey_keysets"), owner);
+      case "jdbc" ->
+          "jdbc:%s/%s".formatted(text("latchkey.store.jdbc.table", "latchkey_keysets"), owner);
       case "file" ->
           "file:%s/%s"
               .formatted(
-                  directory().toAbsolutePath().normalize().toString().replace(File.separatorChar, '/'),
+                  directory()
+                      .toAbsolutePath()
+                      .normalize()
+                      .toString()
+                      .replace(File.separatorChar, '/'),
                   owner);
       default -> store + ":" + owner;
     };
@@ -101,7 +106,8 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
         .ifPresent(it -> lines.put(OWNER, ownerFor(it)));
     String place = placeOf(lines.getOrDefault(OWNER, owner()));
     String named = text(PROPERTY, "").replace(File.separatorChar, '/');
-    if (!named.equals(place) && !(named.equals(ANYWHERE) && ChosenValues.has(PROPERTY, environment))) {
+    if (!named.equals(place)
+        && !(named.equals(ANYWHERE) && ChosenValues.has(PROPERTY, environment))) {
       lines.put(PROPERTY, place);
     }
     return lines;
@@ -147,7 +153,11 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
             .formatted(
                 List.of(PROPERTY, OWNER, StoreChoice.STORE, StoreChoice.DIRECTORY).stream()
                     .filter(it -> !text(it, "").isEmpty())
-                    .map(it -> EffectiveProperty.withOrigin(it + " is " + text(it, ""), it, environment) + ".\n")
+                    .map(
+                        it ->
+                            EffectiveProperty.withOrigin(
+                                    it + " is " + text(it, ""), it, environment)
+                                + ".\n")
                     .collect(joining()),
                 advice()));
   }
@@ -197,7 +207,8 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
         The new keys do not decrypt this environment's data, and need a newly printed policy. Never change the
         owner of production. See "Separate environments that share keys" in Latchkey's docs/start/environments.md.\
         """
-            .formatted(fileOf(staging), owner(), ownerFor(staging), PROPERTY, placeOf(ownerFor(staging))));
+            .formatted(
+                fileOf(staging), owner(), ownerFor(staging), PROPERTY, placeOf(ownerFor(staging))));
   }
 
   /** Chooses the active profile that most likely names the environment, and not a feature. */

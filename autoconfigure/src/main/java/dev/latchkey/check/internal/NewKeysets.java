@@ -1,8 +1,5 @@
 package dev.latchkey.check.internal;
 
-import org.springframework.util.function.SingletonSupplier;
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -10,14 +7,14 @@ import dev.latchkey.key.document.internal.ListingKeysetStore;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.internal.disk.BuildDirectory;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Refuses to create an owner's first keyset without the lines of {@link FirstKeys}, and a keyset
@@ -85,7 +82,8 @@ public final class NewKeysets {
       throw new LatchkeyException(
           "Keyset %s could not be opened after a restart: its store lasts, but latchkey.kms.type is memory"
               .formatted(keyset.name()),
-          EffectiveProperty.withOrigin("Remove latchkey.kms.type=memory", StoreChoice.KMS, environment)
+          EffectiveProperty.withOrigin(
+                  "Remove latchkey.kms.type=memory", StoreChoice.KMS, environment)
               + ", or name a KMS that lasts, such as transit or master-key. For keys that may be lost"
               + " at each restart, also set latchkey.store.type=memory. No keyset was created.");
     }

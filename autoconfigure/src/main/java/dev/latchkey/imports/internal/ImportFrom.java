@@ -1,9 +1,9 @@
 package dev.latchkey.imports.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.imports.internal.format.KeyOptions;
 import dev.latchkey.internal.UserPaths;
+import dev.latchkey.property.internal.StoreChoice;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;

@@ -1,14 +1,12 @@
 package dev.latchkey.store.internal;
 
 import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /** Detects a source that resolves {@code vault@} only because that is the default prefix. */
 public final class ForgottenPrefix {

@@ -1,14 +1,14 @@
 package dev.latchkey.store.internal;
 
 import static dev.latchkey.property.internal.StoreChoice.DIRECTORY;
-import static dev.latchkey.property.internal.StoreChoice.VAULT;
 import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.store.internal.disk.ProcessKind;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -36,7 +36,8 @@ public final class InheritedStore {
     if (outranksTypeInFile(DIRECTORY, environment)) {
       throw inMemory(DIRECTORY, "file", environment);
     }
-    if (outranksTypeInFile(KMS, environment) && !StoreChoice.in(environment).kms().equals("memory")) {
+    if (outranksTypeInFile(KMS, environment)
+        && !StoreChoice.in(environment).kms().equals("memory")) {
       throw inMemory(KMS, "jdbc", environment);
     }
   }

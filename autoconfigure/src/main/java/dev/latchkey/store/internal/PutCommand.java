@@ -1,8 +1,7 @@
 package dev.latchkey.store.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.internal.Shell;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.Locale;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;

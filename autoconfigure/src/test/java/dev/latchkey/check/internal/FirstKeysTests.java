@@ -67,7 +67,7 @@ class FirstKeysTests {
           KEY=${VALUE:anywhere}                                     | a=b                        | true
           ;#---;spring.config.activate.on-profile=live;KEY=anywhere | a=b                        | true
           ;#---;spring.config.activate.onProfile[0]=live;KEY=anywhere | a=b                      | true
-          a=b                                     | spring.config.import=classpath:other.properties | true
+          a=b                                     | spring.config.import=classpath:config/other.properties | true
           ;#---;spring.config.activate.on-profile=live;spring.config.import=other.properties | a=b | true
           """)
   void countsOnlyAValueThatWasChosenForTheEnvironment(String main, String live, boolean isChosen)
@@ -111,7 +111,7 @@ class FirstKeysTests {
     assertThat(first.refusal().action())
         .containsSubsequence(
             "already has keys, keep them",
-            "latchkey.owner is all (class path resource [application.properties]",
+            "latchkey.owner is all (class path resource [config/application.properties]",
             "add to application-%s.properties".formatted(name),
             "    latchkey.owner=shop-%s\n".formatted(name),
             "    %s=vault:secret/latchkey/shop-%s\n".formatted(LINE, name));
@@ -190,6 +190,8 @@ class FirstKeysTests {
   }
 
   private void write(String name, String lines) throws IOException {
-    Files.writeString(classes.resolve(name + ".properties"), lines.replace(';', '\n'));
+    Files.writeString(
+        Files.createDirectories(classes.resolve("config")).resolve(name + ".properties"),
+        lines.replace(';', '\n'));
   }
 }

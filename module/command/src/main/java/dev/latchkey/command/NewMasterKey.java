@@ -1,9 +1,7 @@
 package dev.latchkey.command;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
-import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PrivateFiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectSealedFile;
@@ -11,6 +9,7 @@ import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.command.internal.edit.Changes;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.property.internal.TextFiles;
 import dev.latchkey.sealed.internal.MasterKey;
 import dev.latchkey.sealed.internal.MasterKeys;

@@ -1,6 +1,5 @@
 package dev.latchkey.command;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
@@ -9,6 +8,7 @@ import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.edit.Changes;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,19 +1,17 @@
 package dev.latchkey.command;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.Console;
-import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.Backend;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

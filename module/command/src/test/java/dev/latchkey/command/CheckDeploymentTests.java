@@ -44,17 +44,20 @@ class CheckDeploymentTests {
     main("spring.application.name=shop-api");
     Run check = check("prod");
 
-    assertThat(check.out()).contains("PROBLEM  keyset orders", "    latchkey.store.create-keys-at=file:");
+    assertThat(check.out())
+        .contains("PROBLEM  keyset orders", "    latchkey.store.create-keys-at=file:");
     assertThat(check.code()).isOne();
     assertThat(check("local").out()).contains("No problems");
   }
 
   @Test
   void namesTheLineWhenItCannotAskTheStore() {
-    project.resource("application-prod.properties", "latchkey.store.type=jdbc\nlatchkey.kms.type=master-key");
+    project.resource(
+        "application-prod.properties", "latchkey.store.type=jdbc\nlatchkey.kms.type=master-key");
 
     assertThat(check("prod").out())
-        .contains("skipped  keyset orders", "latchkey.store.create-keys-at=jdbc:latchkey_keysets/shop");
+        .contains(
+            "skipped  keyset orders", "latchkey.store.create-keys-at=jdbc:latchkey_keysets/shop");
   }
 
   @Test

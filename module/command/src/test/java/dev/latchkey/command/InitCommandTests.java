@@ -361,7 +361,9 @@ class InitCommandTests {
 
     init(VAULT, 0);
 
-    assertThat(project.resource("application-prod.properties")).content().contains(OWNER + "=shop-prod");
+    assertThat(project.resource("application-prod.properties"))
+        .content()
+        .contains(OWNER + "=shop-prod");
     unchangedBy(VAULT, 0);
   }
 

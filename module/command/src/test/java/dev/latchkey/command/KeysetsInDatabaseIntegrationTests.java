@@ -85,7 +85,8 @@ class KeysetsInDatabaseIntegrationTests {
     shop.variables.put("LATCHKEY_STORE_JDBC_INITIALIZESCHEMA", "embedded");
     assertThat(shop.ok("check")).contains("No problems");
     shop.variables.put("LATCHKEY_STORE_JDBC_TABLE", "shop_keys");
-    assertThat(shop.fails("check")).contains("PROBLEM  deployment", "create-keys-at=jdbc:shop_keys/shop");
+    assertThat(shop.fails("check"))
+        .contains("PROBLEM  deployment", "create-keys-at=jdbc:shop_keys/shop");
     shop.variables.put("LATCHKEY_STORE_CREATEKEYSAT", "jdbc:shop_keys/shop");
 
     String check = shop.ok("check");

@@ -1,17 +1,15 @@
 package dev.latchkey.file;
 
+import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.disk.ApplicationClass;
 import dev.latchkey.store.internal.disk.BuildDirectory;
-import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 
 /**
  * Chooses the directory of the embedded store. A build tool and the command run in the module of an

@@ -1,10 +1,10 @@
 package dev.latchkey.file;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.store.internal.disk.ProcessKind;
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.internal.disk.Disks;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.boot.cloud.CloudPlatform;
@@ -14,7 +14,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * Whether the embedded store is the default. This applies only to a developer's machine: an
  * application that reaches production without a configured store must not create keys there.
  */
-record EmbeddedStoreDefault(ConfigurableEnvironment environment, ProcessKind kind, boolean inContainer) {
+record EmbeddedStoreDefault(
+    ConfigurableEnvironment environment, ProcessKind kind, boolean inContainer) {
 
   /**
    * @param discarding the disks of this process if they would lose the store, for the advice
@@ -30,7 +31,8 @@ record EmbeddedStoreDefault(ConfigurableEnvironment environment, ProcessKind kin
               ? "the profile '%s' is active".formatted(profiles[0])
               : "the profiles '%s' are active".formatted(String.join("', '", profiles));
       throw notByDefault(
-          ProcessKind.allowsDevelopment(environment) ? "a jar, and " + active : active, discarding.get());
+          ProcessKind.allowsDevelopment(environment) ? "a jar, and " + active : active,
+          discarding.get());
     }
     CloudPlatform platform = ProcessKind.platform(environment);
     if (platform != null) {

@@ -1,16 +1,15 @@
 package dev.latchkey.file;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.file.internal.Host;
 import dev.latchkey.file.internal.StoreLocation;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Connection;
 import dev.latchkey.store.internal.disk.Disks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**

@@ -1,28 +1,24 @@
 package dev.latchkey.file;
 
-import dev.latchkey.check.internal.FirstKeys;
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
 import dev.latchkey.file.internal.StoreInUseException;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StoreProvider;
-import dev.latchkey.store.internal.InheritedStore;
 import dev.latchkey.store.internal.PutCommand;
-import dev.latchkey.store.internal.disk.BuildDirectory;
 import dev.latchkey.store.internal.disk.Containers;
 import dev.latchkey.store.internal.disk.Disks;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -79,7 +75,8 @@ final class FileStoreProvider implements StoreProvider {
   /** The command is packaged, but only opens the store that an application has created. */
   private EmbeddedStoreDefault byDefault(StoreContext context) {
     ConfigurableEnvironment environment = context.environment();
-    ProcessKind kind = context.readOnly() ? ProcessKind.expected(environment) : ProcessKind.of(environment);
+    ProcessKind kind =
+        context.readOnly() ? ProcessKind.expected(environment) : ProcessKind.of(environment);
     return new EmbeddedStoreDefault(environment, kind, inContainer);
   }
 
@@ -136,7 +133,8 @@ final class FileStoreProvider implements StoreProvider {
     directory.warnOfHiddenStore();
     boolean isAction = ProcessPurpose.in(context.environment()) != Purpose.SERVICE;
     if (!isAction && !FileStore.existsIn(host.workingDirectory().resolve(directory.used()))) {
-      NewStore created = new NewStore(directory.used(), properties.keyPath(), host, context.environment());
+      NewStore created =
+          new NewStore(directory.used(), properties.keyPath(), host, context.environment());
       disks(context).ifPresent(created::requireLasting);
       new FirstKeys(type(), context.environment()).requireForNewStore();
     }
@@ -144,7 +142,8 @@ final class FileStoreProvider implements StoreProvider {
         isAction
             ? openForAction(directory.used(), properties.keyPath(), context)
             : openForService(directory.used(), properties.keyPath(), context);
-    if (StoreChoice.in(context.environment()).named().isEmpty() && ProcessKind.usesDevelopersStore(context.environment())) {
+    if (StoreChoice.in(context.environment()).named().isEmpty()
+        && ProcessKind.usesDevelopersStore(context.environment())) {
       store.announceForDevelopment();
     }
     return store;

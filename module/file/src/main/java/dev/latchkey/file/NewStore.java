@@ -1,6 +1,7 @@
 package dev.latchkey.file;
 
 import static dev.latchkey.property.internal.StoreChoice.STORE;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * An embedded store that a deployment is about to create. It is refused where the platform
- * would discard it, or its key.
+ * An embedded store that a deployment is about to create. It is refused where the platform would
+ * discard it, or its key.
  *
  * @param directory absolute, or relative to the working directory
  * @param key the configured key file, if any

@@ -112,8 +112,8 @@ final class DirectoryChoiceTests {
     "BOOT-INF/classes, spring.profiles.active, dev",
     "target/classes, latchkey.store.file.directory, .latchkey"
   })
-  void usesTheWorkingDirectoryWhenPackagedOrConfigured(
-      String classes, String name, String value) throws Exception {
+  void usesTheWorkingDirectoryWhenPackagedOrConfigured(String classes, String name, String value)
+      throws Exception {
     environment.setProperty(name, value);
 
     assertThat(storeOf(compile(shop, classes), root)).isEqualTo(root.resolve(".latchkey"));

@@ -1,6 +1,5 @@
 package dev.latchkey.file;
 
-import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.internal.disk.Disks;
 import dev.latchkey.store.internal.disk.Mounts;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,7 +130,9 @@ class EmbeddedStoreDefaultTests {
     environment.setProperty("spring.main.cloud-platform", platform.name());
     Optional<Disks> disks = Optional.of(new Disks(platform, false, new Mounts("")));
 
-    assertThatThrownBy(() -> new EmbeddedStoreDefault(environment, ProcessKind.SERVER, false).check(() -> disks))
+    assertThatThrownBy(
+            () ->
+                new EmbeddedStoreDefault(environment, ProcessKind.SERVER, false).check(() -> disks))
         .hasMessageContaining("or latchkey.store.type=jdbc")
         .isInstanceOfSatisfying(
             LatchkeyException.class,
@@ -153,7 +155,10 @@ class EmbeddedStoreDefaultTests {
             ex ->
                 assertThat(ex.action())
                     .contains(
-                        line, "create-keys-at=file:/path/on/a/volume/application", "    latchkey.vault.uri=https://", "latchkey.store.type=memory"))
+                        line,
+                        "create-keys-at=file:/path/on/a/volume/application",
+                        "    latchkey.vault.uri=https://",
+                        "latchkey.store.type=memory"))
         .hasMessageStartingWith(
             "No store is configured: add latchkey.vault.uri, or latchkey.store.type=jdbc")
         .satisfies(ex -> assertThat(ex.getMessage()).hasSizeLessThan(120))

@@ -99,7 +99,8 @@ class EmbeddedStoreGuardTests {
   @Test
   void asksForEfsOnFargate() {
     Machine.requireUnix("the mounts of a container");
-    Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, container(null).mounts(), true, "AWS_ECS");
+    Disks fargate =
+        new Disks(CloudPlatform.AWS_ECS, true, container(null).mounts(), true, "AWS_ECS");
 
     assertThat(start("volume/keys", "volume/key", fargate).get(0))
         .contains("an EFS volume", "--command 'base64 %s'".formatted(root.resolve("volume/key")))

@@ -1,6 +1,5 @@
 package dev.latchkey.file;
 
-import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import dev.latchkey.file.internal.Host;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,9 +162,7 @@ class FileStoreProviderTests {
     StoreContext command =
         new StoreContext(environment, Clock.systemUTC(), null).ofAnotherStore(Map.of());
 
-    assertThat(
-            new FileStoreProvider(new Host(Map.of(), home, project), true)
-                .isDefault(command))
+    assertThat(new FileStoreProvider(new Host(Map.of(), home, project), true).isDefault(command))
         .isTrue();
   }
 
@@ -175,8 +173,7 @@ class FileStoreProviderTests {
   private Backend create(boolean inContainer) {
     StoreContext context = new StoreContext(environment, Clock.fixed(NOON, ZoneOffset.UTC), null);
     FileStoreProvider provider =
-        new FileStoreProvider(
-            new Host(Map.of(), home, project), inContainer);
+        new FileStoreProvider(new Host(Map.of(), home, project), inContainer);
     assertThat(environment.containsProperty("latchkey.store.type") || provider.isDefault(context))
         .isTrue();
     return EmbeddedStoreTests.backend(provider, context);

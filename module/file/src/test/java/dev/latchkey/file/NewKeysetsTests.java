@@ -88,7 +88,8 @@ class NewKeysetsTests {
 
   @Test
   void letsAPlainTestUseAKeyInMemory() {
-    assertThat(encrypt(application("shop", "orders").withPropertyValues("latchkey.kms.type=memory")))
+    assertThat(
+            encrypt(application("shop", "orders").withPropertyValues("latchkey.kms.type=memory")))
         .isNotEmpty();
   }
 

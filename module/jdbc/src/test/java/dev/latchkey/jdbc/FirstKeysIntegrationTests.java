@@ -64,7 +64,9 @@ class FirstKeysIntegrationTests {
         .allMatch(it -> it.equals("latchkey") || it.startsWith("shop/orders"));
     server
         .withPropertyValues("latchkey.keysets.added.template=ED25519")
-        .run(it -> assertThat(it.getBean(Aead.class).decrypt(ciphertext.get(), TEXT)).isEqualTo(TEXT));
+        .run(
+            it ->
+                assertThat(it.getBean(Aead.class).decrypt(ciphertext.get(), TEXT)).isEqualTo(TEXT));
   }
 
   private ApplicationContextRunner server(DataSource database) {

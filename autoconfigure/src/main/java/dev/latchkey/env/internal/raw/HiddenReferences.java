@@ -105,7 +105,11 @@ public final class HiddenReferences {
   }
 
   private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {
-    return found.isEmpty() || InMemory.isTestWithAnyStore(environment) || ProcessKind.usesDevelopersStore(environment) ? List.of() : found;
+    return found.isEmpty()
+            || InMemory.isTestWithAnyStore(environment)
+            || ProcessKind.usesDevelopersStore(environment)
+        ? List.of()
+        : found;
   }
 
   private List<HiddenProperty> find(

@@ -2,6 +2,7 @@ package dev.latchkey.store.internal.disk;
 
 import static java.util.Comparator.naturalOrder;
 import static java.util.Map.entry;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,11 @@ public final class Containers {
 
   /** Returns the name of such a platform. */
   static @Nullable String hostedOn(Map<String, String> variables) {
-    return variables.keySet().stream().filter(HOSTED::containsKey).map(HOSTED::get).min(naturalOrder()).orElse(null);
+    return variables.keySet().stream()
+        .filter(HOSTED::containsKey)
+        .map(HOSTED::get)
+        .min(naturalOrder())
+        .orElse(null);
   }
 
   /** Whether this is a task of Amazon ECS on Fargate, as opposed to one on an EC2 instance. */

@@ -1,6 +1,5 @@
 package dev.latchkey.store.internal.disk;
 
-import dev.latchkey.property.internal.InMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *     containers may keep their disk, so only a platform's is refused
  */
 public record Disks(
-    @Nullable CloudPlatform platform, boolean inContainer, Mounts mounts, boolean onFargate, @Nullable String platformName) {
+    @Nullable CloudPlatform platform,
+    boolean inContainer,
+    Mounts mounts,
+    boolean onFargate,
+    @Nullable String platformName) {
 
   public Disks(@Nullable CloudPlatform platform, boolean inContainer, Mounts mounts) {
     this(platform, inContainer, mounts, false, platform == null ? null : platform.name());

@@ -72,7 +72,8 @@ public enum ProcessKind {
     boolean isLocal;
     if (!allowsDevelopment(environment)) { // such as with the profile h2
       boolean hasStoreInProject =
-          store.isEmbedded() && EffectiveProperty.find(StoreChoice.DIRECTORY, environment).isEmpty();
+          store.isEmbedded()
+              && EffectiveProperty.find(StoreChoice.DIRECTORY, environment).isEmpty();
       isLocal = !indicatesServer(environment) && !inContainer && (!isPackaged || hasStoreInProject);
     } else if (isPackaged && inContainer) {
       isLocal = store.named().equals("file") && !profiles(environment).isEmpty();

@@ -1,8 +1,8 @@
 package dev.latchkey.store.internal.disk;
 
-import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.File;
 import java.io.IOException;

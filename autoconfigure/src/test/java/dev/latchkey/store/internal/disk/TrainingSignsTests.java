@@ -1,8 +1,8 @@
 package dev.latchkey.store.internal.disk;
 
-import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.store.internal.disk.ProcessKind.TrainingSigns;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

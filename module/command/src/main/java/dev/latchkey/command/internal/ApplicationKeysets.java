@@ -1,8 +1,7 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
-
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;

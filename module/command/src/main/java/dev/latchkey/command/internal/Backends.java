@@ -1,13 +1,13 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.check.internal.FirstKeys;
 import static dev.latchkey.command.internal.MissingProviders.STAND_IN;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.command.internal.VaultVariables.Role;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.UserPaths;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
@@ -99,7 +99,9 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
   /** The user's token is in no other environment than that of this connection. */
   private StoreContext context(ConfigurableEnvironment environment, boolean create, Role role) {
     ConfigurableEnvironment used =
-        create ? Environments.overridden(environment, Map.of(FirstKeys.PROPERTY, FirstKeys.ANYWHERE)) : environment;
+        create
+            ? Environments.overridden(environment, Map.of(FirstKeys.PROPERTY, FirstKeys.ANYWHERE))
+            : environment;
     StoreContext context = shell.forConnection(MissingProviders.openable(used), role);
     return create ? context : context.ofAnotherStore(Map.of());
   }

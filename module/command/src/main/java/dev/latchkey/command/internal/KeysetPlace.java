@@ -2,7 +2,6 @@ package dev.latchkey.command.internal;
 
 import dev.latchkey.property.internal.StoreChoice;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -22,7 +21,9 @@ public final class KeysetPlace {
         };
     StoreChoice store = StoreChoice.in(environment);
     place.put(StoreChoice.STORE, store.type());
-    place.put(StoreChoice.KMS, store.kms().isEmpty() && store.type().equals("vault") ? "transit" : store.kms());
+    place.put(
+        StoreChoice.KMS,
+        store.kms().isEmpty() && store.type().equals("vault") ? "transit" : store.kms());
     if (place.containsValue("vault") || place.containsValue("transit")) {
       add.accept(StoreChoice.VAULT, "");
       add.accept("latchkey.vault.namespace", "");

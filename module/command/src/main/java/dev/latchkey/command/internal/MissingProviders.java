@@ -1,13 +1,13 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
-import dev.latchkey.check.internal.FirstKeys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.property.internal.Modules;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.KmsProvider;
 import dev.latchkey.store.StoreProvider;
@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;

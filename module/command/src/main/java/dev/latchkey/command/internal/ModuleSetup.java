@@ -1,11 +1,11 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.file.Comments;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;

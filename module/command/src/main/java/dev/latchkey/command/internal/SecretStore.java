@@ -28,7 +28,10 @@ public enum SecretStore {
     }
     return Optional.of(file)
         .filter(
-            it -> store.named().isEmpty() ? ProcessKind.allowsDevelopment(environment) : it.isNamedIn(environment));
+            it ->
+                store.named().isEmpty()
+                    ? ProcessKind.allowsDevelopment(environment)
+                    : it.isNamedIn(environment));
   }
 
   /** Returns the application's store if the configuration says where it is. */

@@ -1,12 +1,13 @@
 package dev.latchkey.command.internal;
 
-import java.util.Map;
-import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -75,7 +76,9 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
   private static Optional<String> place(ConfigurableEnvironment environment) {
     Map<String, String> place = KeysetPlace.of(environment);
     return EffectiveProperty.find(VAULT, environment)
-        .filter(uri -> !Environments.isOfUser(uri) && StoreChoice.in(environment).type().equals("vault"))
+        .filter(
+            uri ->
+                !Environments.isOfUser(uri) && StoreChoice.in(environment).type().equals("vault"))
         .map(
             _ ->
                 String.join(

@@ -1,6 +1,7 @@
 package dev.latchkey.sealed.internal;
 
 import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.internal.AccessesKeyMaterial;

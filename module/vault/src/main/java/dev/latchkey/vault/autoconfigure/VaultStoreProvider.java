@@ -1,9 +1,8 @@
 package dev.latchkey.vault.autoconfigure;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.KmsProvider;
 import dev.latchkey.store.StoreContext;
@@ -11,10 +10,8 @@ import dev.latchkey.store.StorePolicies;
 import dev.latchkey.store.StoreProvider;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
 import dev.latchkey.vault.internal.shell.IgnoredVariables;
-import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
-import org.springframework.util.StringUtils;
 
 /** Stores keysets in Vault, and answers references wherever keysets are stored. */
 @Order(0)

@@ -1,10 +1,10 @@
 package dev.latchkey.vault.autoconfigure;
 
-import dev.latchkey.store.internal.disk.ProcessKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.test.BaoServer;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -29,7 +29,8 @@ final class OwnersIntegrationTests {
     "latchkey.keysets.orders.template=AES256_GCM"
   };
 
-  private final String line = "latchkey.store.create-keys-at=vault:%s/latchkey/shop".formatted(mount);
+  private final String line =
+      "latchkey.store.create-keys-at=vault:%s/latchkey/shop".formatted(mount);
 
   @Test
   void needsTheLineOnlyForTheFirstKeysetOfAnOwnerAtAPath() {
@@ -56,7 +57,8 @@ final class OwnersIntegrationTests {
     starts(withPrintedPolicy("spring.profiles.active=prod"));
     fails(withPrintedPolicy("spring.profiles.active=staging"), "'staging' would share its keys");
     starts(withPrintedPolicy("spring.profiles.active=staging", OWNER));
-    starts(withPrintedPolicy("spring.profiles.active=staging", OWNER + "-staging", line + "-staging"));
+    starts(
+        withPrintedPolicy("spring.profiles.active=staging", OWNER + "-staging", line + "-staging"));
   }
 
   private ApplicationContextRunner withPrintedPolicy(String... properties) {

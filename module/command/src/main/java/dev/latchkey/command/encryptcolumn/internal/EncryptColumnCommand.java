@@ -1,10 +1,8 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.internal.MissingProviders;
-import dev.latchkey.check.internal.FirstKeys;
-import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.edit.Changes;
@@ -14,6 +12,7 @@ import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.rollout.MigrationFile;
 import dev.latchkey.fields.internal.rollout.Rollout;
 import dev.latchkey.secret.SecretReference;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -168,7 +167,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   this::report),
               ofStore);
       place =
-          PlaceOfKeys.find(project, MissingProviders.firstKeysIn(environment), backend, database,
+          PlaceOfKeys.find(
+              project,
+              MissingProviders.firstKeysIn(environment),
+              backend,
+              database,
               attributes.stream().map(AttributeDescription::keyset).toList());
     } catch (SQLException ex) {
       throw new LatchkeyException(
@@ -183,7 +186,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
     Changes.allOrNone(changes -> write(outcome, environment, changes));
     if (!decrypt && removed == null) {
-      Changes.allOrNone(changes -> place.handle(writeProperties && outcome.isAllPlain(), console, changes));
+      Changes.allOrNone(
+          changes -> place.handle(writeProperties && outcome.isAllPlain(), console, changes));
     }
     if (summarizes) {
       heldBack.clear();

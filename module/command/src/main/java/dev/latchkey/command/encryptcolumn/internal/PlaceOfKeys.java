@@ -39,13 +39,19 @@ record PlaceOfKeys(Project project, FirstKeys first, Keys keys) {
    * @param keysets the keysets of the attributes, which may not be declared yet
    */
   static PlaceOfKeys find(
-      Project project, FirstKeys first, @Nullable OperatorStore store, DataSource database, List<String> keysets) {
+      Project project,
+      FirstKeys first,
+      @Nullable OperatorStore store,
+      DataSource database,
+      List<String> keysets) {
     Keys keys = Keys.UNKNOWN;
     try {
-      List<String> names = first.isRelative() || first.missingLines().isEmpty() ? List.of() : owned(first, keysets);
+      List<String> names =
+          first.isRelative() || first.missingLines().isEmpty() ? List.of() : owned(first, keysets);
       if (names.isEmpty()) {
         keys = Keys.ENOUGH;
-      } else if (store != null && !new StoreTable(project.build(), first.environment()).isInOtherDatabase()) {
+      } else if (store != null
+          && !new StoreTable(project.build(), first.environment()).isInOtherDatabase()) {
         List<KeysetId> owned = names.stream().map(it -> new KeysetId(first.owner(), it)).toList();
         keys = store.call(backend -> keysIn(backend, database, owned));
       }
@@ -57,9 +63,13 @@ record PlaceOfKeys(Project project, FirstKeys first, Keys keys) {
 
   private static List<String> owned(FirstKeys first, List<String> keysets) {
     return Stream.concat(
-            ConfiguredPolicies.ownedKeysets(ConfiguredPolicies.withoutLookups(first.environment())).stream(),
+            ConfiguredPolicies.ownedKeysets(ConfiguredPolicies.withoutLookups(first.environment()))
+                .stream(),
             keysets.stream()
-                .filter(it -> Environments.below("latchkey.keysets." + it, first.environment()).isEmpty()))
+                .filter(
+                    it ->
+                        Environments.below("latchkey.keysets." + it, first.environment())
+                            .isEmpty()))
         .toList();
   }
 
@@ -82,7 +92,9 @@ record PlaceOfKeys(Project project, FirstKeys first, Keys keys) {
     if (keys == Keys.ENOUGH) {
       return;
     }
-    if (!mayWrite || keys == Keys.UNKNOWN || !Environments.text(FirstKeys.PROPERTY, first.environment()).isEmpty()) {
+    if (!mayWrite
+        || keys == Keys.UNKNOWN
+        || !Environments.text(FirstKeys.PROPERTY, first.environment()).isEmpty()) {
       console.line(
           "%nThe deployment will not start %s no keyset at %s.%n%s",
           keys == Keys.NONE ? "yet, since there is" : "if there is", first.place(), first.advice());

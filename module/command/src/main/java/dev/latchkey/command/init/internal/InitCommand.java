@@ -1,6 +1,5 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.InvalidArgumentException;
@@ -8,6 +7,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.Questions;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import static dev.latchkey.command.init.internal.Profile.NAME;
 import static dev.latchkey.command.init.internal.Profile.OWNER;
-import static dev.latchkey.property.internal.StoreChoice.STORE;
 import static dev.latchkey.property.internal.InMemory.SAME_KEYS;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
 
 import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
@@ -16,6 +15,7 @@ import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.encryptcolumn.internal.StoreTable;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.build.MissingDependencies;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
 package dev.latchkey.command.init.internal;
 
-import static dev.latchkey.property.internal.StoreChoice.VAULT;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyName;

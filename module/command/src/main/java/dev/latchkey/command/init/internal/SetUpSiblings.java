@@ -1,10 +1,10 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Sibling;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

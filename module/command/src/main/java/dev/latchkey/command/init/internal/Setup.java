@@ -1,14 +1,13 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
-import dev.latchkey.check.internal.FirstKeys;
-import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.command.init.internal.Profile.OWNER;
 import static dev.latchkey.command.init.internal.Profile.SEALED;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
 import static dev.latchkey.property.internal.StoreChoice.VAULT;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.FirstKeys;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.KeysetPlace;
 import dev.latchkey.command.internal.PolicyName;
@@ -157,7 +156,8 @@ final class Setup {
 
   /** Lets the first startup create keys in the store that the profile has after the setup. */
   void addPlaceOfKeys() throws IOException {
-    FirstKeys first = FirstKeys.in(Environments.overridden(profile.environment(), Map.copyOf(added)));
+    FirstKeys first =
+        FirstKeys.in(Environments.overridden(profile.environment(), Map.copyOf(added)));
     if (!first.store().equals("memory") && !first.isRelative() && !isSetUpWithoutType()) {
       add(FirstKeys.PROPERTY, first.place());
     }

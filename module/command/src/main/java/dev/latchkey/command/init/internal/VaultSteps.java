@@ -1,8 +1,8 @@
 package dev.latchkey.command.init.internal;
 
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
