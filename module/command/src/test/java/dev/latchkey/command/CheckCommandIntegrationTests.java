@@ -60,7 +60,7 @@ class CheckCommandIntegrationTests {
           - ${vault@%1$s/destroyed#x}
           - ${vault@%1$s/fields#password}
           - ${vault@%1$s/fields?version=7#user}
-          - ${vault@%1$s/data/fields#user}
+          - ${vault@%1$s/data/fields#user:dev}
           - ${vault@%1$s/denied#x}
           - ${vault@%2$s/old?version=1#x}
           - ${vault@nowhere/db#x}
@@ -94,7 +94,9 @@ class CheckCommandIntegrationTests {
                     "/fields has no field 'password'",
                     "secret put %s/fields password".formatted(kv)),
                 List.of("/fields has no version 7", "`vault kv metadata get"),
-                List.of("/data/fields does not exist", "Leave 'data/' out of the path"),
+                List.of(
+                    "has no secret at %s/data/fields".formatted(kv),
+                    "Leave 'data/' out of the path"),
                 List.of("/denied#x: permission denied", "/data/denied\" {"),
                 List.of("/old has no version 1", "`vault kv enable-versioning"),
                 List.of("has no secrets engine at nowhere", "`vault secrets enable -path=nowhere"),

@@ -18,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -145,6 +147,41 @@ class LookupIntegrationTests {
     fails("--app.password=${vault@" + mount + "/data/db?generate=32#password}");
 
     assertThat(output).contains("Leave 'data/' out of the path: " + mount + "/db.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--app.key=${vault@MOUNT/data/shop#key}",
+        "--app.key=${vault@MOUNT/data/shop#key:dev}",
+        "--spring.config.import=optional:latchkey:vault@MOUNT/data/shop"
+      })
+  void failsWhenAnAbsentPathIsSpelledAsInTheApi(String argument, CapturedOutput output) {
+    write("shop", Map.of("key", "canary-3e7a"));
+
+    fails(argument.replace("MOUNT", mount));
+
+    assertThat(output)
+        .contains("has no secret at " + mount + "/data/shop")
+        .contains("Leave 'data/' out of the path: " + mount + "/shop.");
+  }
+
+  @Test
+  void readsAFolderNamedDataAndFallsBackElsewhere() {
+    write("data/shop", Map.of("key", "stored"));
+    String unversioned = server.mountKv(1);
+
+    try (ConfigurableApplicationContext context =
+        run(
+            "--app.a=${vault@" + mount + "/data/shop#key:dev}",
+            "--app.b=${vault@" + mount + "/data/shop#other:dev}",
+            "--app.c=${vault@" + mount + "/database/shop#key:dev}",
+            "--app.d=${vault@" + mount + "/shop/data/db#key:dev}",
+            "--app.e=${vault@" + unversioned + "/data/shop#key:dev}")) {
+      assertThat(List.of("app.a", "app.b", "app.c", "app.d", "app.e"))
+          .map(context.getEnvironment()::getProperty)
+          .containsExactly("stored", "dev", "dev", "dev", "dev");
+    }
   }
 
   @Test

@@ -78,13 +78,23 @@ public final class VaultSecretSource implements SecretSource {
     }
     Mount now = paths.mounts().again(mount, path);
     if (!now.equals(mount)) {
-      return request.apply(now);
+      return request.apply(now).or(() -> absent(now, path));
     }
     if (failure != null) {
       Optional<String> withoutData = SecretPaths.withoutData(mount, path);
       throw withoutData.isPresent() && !(failure instanceof GoneVersionException)
           ? new LatchkeyException(String.valueOf(failure.getMessage()), withoutData.get(), failure)
           : failure;
+    }
+    return absent(mount, path);
+  }
+
+  /** A path that is spelled as in Vault's API is a mistake, which a fallback must not hide. */
+  private Optional<SecretValue> absent(Mount mount, String path) {
+    Optional<String> withoutData = SecretPaths.withoutData(mount, path);
+    if (withoutData.isPresent()) {
+      throw new LatchkeyException(
+          "%s has no secret at %s".formatted(description(), path), withoutData.get());
     }
     return Optional.empty();
   }
