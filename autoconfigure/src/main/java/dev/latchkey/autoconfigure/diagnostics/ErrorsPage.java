@@ -14,14 +14,17 @@ final class ErrorsPage {
 
   private ErrorsPage() {}
 
-  /** Whether an analysis is one of Latchkey's own. */
-  static boolean isNamedBy(FailureAnalysis analysis) {
-    return String.valueOf(analysis.getAction()).contains(ALL);
+  /** One of Latchkey's own analyses. */
+  static final class Analysis extends FailureAnalysis {
+
+    private Analysis(String description, String action, Throwable cause) {
+      super(description, action, cause);
+    }
   }
 
   /** Returns an analysis whose action ends with the name of the page. */
   static FailureAnalysis analysis(String page, String description, String action, Throwable cause) {
-    return new FailureAnalysis(
+    return new Analysis(
         Printable.text(description),
         "%s%n%nSee %s".formatted(Printable.text(CommandName.ofProjectIn(action)), page),
         cause);

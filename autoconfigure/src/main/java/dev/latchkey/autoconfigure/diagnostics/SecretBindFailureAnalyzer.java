@@ -60,7 +60,7 @@ final class SecretBindFailureAnalyzer extends AbstractFailureAnalyzer<Throwable>
     SecretMask mask = secrets.mask();
     MaskedException masked = MaskedException.of(failure, mask);
     FailureAnalysis usual = usualAnalysis(failure);
-    if (usual != null && ErrorsPage.isNamedBy(usual)) {
+    if (usual instanceof ErrorsPage.Analysis) {
       // Latchkey's own texts quote no secret, and their commands have to stay whole.
       return mask.found().isEmpty()
           ? usual

@@ -1,10 +1,11 @@
 package dev.latchkey.backup.internal;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.key.document.internal.Backup;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.MissingSecret;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The secrets of a backup file during a drill. A missing secret is never generated. */
 record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource {
 
-  private static final String DESCRIPTION = "backup file in memory";
+  /** During a drill, the file answers every reference to the store. */
+  private static final MissingSecret LACKED = new MissingSecret(SecretReference.VAULT);
 
   private static final String HOW_TO_SUPPLY =
       "If Vault leases or rotates this secret, no backup file has it. For the database, add --latchkey.datasource.secret=false, and set the variables SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD to a login of the copy. Give another client its own login in the same way. For a stored secret, use a newer backup.";
@@ -22,20 +24,14 @@ record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource 
   static List<String> lackedIn(Throwable failure) {
     if (failure instanceof SecretLookupException lookups) {
       return lookups.failures().stream()
-          .filter(it -> isOfFile(it.cause()))
+          .filter(it -> LACKED.caused(it.cause()))
           .map(it -> "The file lacks %s. %s".formatted(it.reference(), HOW_TO_SUPPLY))
           .distinct()
           .toList();
     }
-    return isOfFile(failure)
+    return LACKED.caused(failure)
         ? List.of("The file lacks a secret (%s). %s".formatted(failure.getMessage(), HOW_TO_SUPPLY))
         : List.of();
-  }
-
-  /** Every failure of a source names that source. */
-  private static boolean isOfFile(Throwable failure) {
-    return failure instanceof LatchkeyException
-        && String.valueOf(failure.getMessage()).contains(DESCRIPTION);
   }
 
   @Override
@@ -61,6 +57,6 @@ record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource 
 
   @Override
   public String description() {
-    return DESCRIPTION;
+    return "backup file in memory";
   }
 }

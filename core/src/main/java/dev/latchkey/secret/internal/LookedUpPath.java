@@ -132,7 +132,7 @@ final class LookedUpPath {
     if (reference.generate() != null) {
       return generate(reference, field, reference.generate(), others);
     }
-    throw absent(field, current);
+    throw missing(absent(field, current));
   }
 
   /** Even if the field exists: the next environment may lack it. */
@@ -162,7 +162,7 @@ final class LookedUpPath {
           "Write the secret as a JSON object, or use the whole text in a property: ${%s}"
               .formatted(reference.at("")));
     }
-    return current.orElseThrow(() -> absent(howToWrite("name", true)));
+    return current.orElseThrow(() -> missing(absent(howToWrite("name", true))));
   }
 
   synchronized boolean wasRead() {
@@ -208,10 +208,11 @@ final class LookedUpPath {
       SecretReference reference, String field, int length, List<SecretReference> others) {
     Optional<String> byOperator = source.howToGenerate(path, field);
     if (byOperator.isPresent()) {
-      throw new LatchkeyException(
-          "Cannot generate '%s': the application only reads the %s"
-              .formatted(reference, source.description()),
-          byOperator.get());
+      throw missing(
+          new LatchkeyException(
+              "Cannot generate '%s': the application only reads the %s"
+                  .formatted(reference, source.description()),
+              byOperator.get()));
     }
     String value = randomText(length);
     Map<String, String> values = new LinkedHashMap<>(Map.of(field, value));
@@ -285,6 +286,10 @@ final class LookedUpPath {
         .map(ALPHABET::charAt)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         .toString();
+  }
+
+  private LatchkeyException missing(LatchkeyException failure) {
+    return new MissingSecret(reference.prefix()).causing(failure);
   }
 
   private LatchkeyException absent(String field, Optional<SecretValue> current) {

@@ -7,7 +7,8 @@ import com.google.crypto.tink.prf.Prf;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.codec.FieldCodec;
-import dev.latchkey.internal.problem.MissingKeys;
+import dev.latchkey.fields.internal.value.MissingKeyException;
+import dev.latchkey.internal.Causes;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
@@ -202,7 +203,7 @@ public final class BlindIndex {
       Pair both = pair(value);
       return ByteBuffer.allocate(2 * StoredIndexes.SIZE).put(both.index).put(both.next).array();
     } catch (IllegalStateException | IllegalArgumentException ex) {
-      return String.valueOf(ex.getMessage()).contains(MissingKeys.REASON)
+      return Causes.of(ex).anyMatch(MissingKeyException.class::isInstance)
           ? StoredIndexes.KEY_MISSING
           : StoredIndexes.UNKNOWN;
     }

@@ -13,6 +13,7 @@ import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.secret.internal.IssuedCredentials;
+import dev.latchkey.secret.internal.MissingSecret;
 import dev.latchkey.secret.rotating.internal.LiveSecret.Confirmation;
 import java.time.Clock;
 import java.time.Duration;
@@ -88,11 +89,15 @@ final class SecretFollower implements Followed {
     try {
       read();
     } catch (LatchkeyException ex) {
-      throw new LatchkeyException(
-          "Cannot read secret '%s' (%s): %s"
-              .formatted(definition.name(), definition.reference(), ex.getMessage()),
-          ex.action(),
-          ex);
+      LatchkeyException failure =
+          new LatchkeyException(
+              "Cannot read secret '%s' (%s): %s"
+                  .formatted(definition.name(), definition.reference(), ex.getMessage()),
+              ex.action(),
+              ex);
+      throw ex instanceof AbsentSecretException
+          ? new MissingSecret(definition.reference().prefix()).causing(failure)
+          : failure;
     }
     return untilDue();
   }

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -431,16 +432,18 @@ public record ValueCipher<T>(
         }
       }
     }
+    Optional<String> ended =
+        contexts.stream().flatMap(each -> each.keys().endedKeyOf(ciphertext).stream()).findFirst();
+    boolean isMissing = ended.isEmpty() && contexts.get(0).keys().missesKeyOf(ciphertext);
     String why =
-        contexts.stream()
-            .flatMap(each -> each.keys().endedKeyOf(ciphertext).stream())
-            .findFirst()
-            .orElse(
-                (contexts.get(0).keys().missesKeyOf(ciphertext)
-                        ? MissingKeys.REASON
-                        : "encrypted for another column or row, with another keyset, or changed")
-                    + (namesKey(ciphertext) ? "" : unknownKey()));
-    throw new IllegalStateException("Cannot decrypt %s: %s".formatted(name, why), reason);
+        ended.orElse(
+            (isMissing
+                    ? MissingKeys.REASON
+                    : "encrypted for another column or row, with another keyset, or changed")
+                + (namesKey(ciphertext) ? "" : unknownKey()));
+    throw new IllegalStateException(
+        "Cannot decrypt %s: %s".formatted(name, why),
+        isMissing ? new MissingKeyException(reason) : reason);
   }
 
   private String unknownKey() {
