@@ -17,11 +17,10 @@ final class HoldNothingMutable extends ArchCondition<JavaField> {
 
   /**
    * File locks, the state of a native library, and the keys that tests share belong to the process
-   * as a whole. An error of the JVM cannot carry the name of a file.
+   * as a whole.
    */
   private static final Set<String> ALLOWED =
       Set.of(
-          "dev.latchkey.command.internal.file.FileLimit.LAST_READ",
           "dev.latchkey.file.internal.DirectoryLock.HELD",
           "dev.latchkey.memory.internal.SameKeys.KEYS",
           "dev.latchkey.memory.internal.SameKeys.KEY_PAIRS",

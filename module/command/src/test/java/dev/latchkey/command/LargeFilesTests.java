@@ -2,8 +2,10 @@ package dev.latchkey.command;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.command.internal.addto.AddTo;
+import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,6 +182,28 @@ class LargeFilesTests {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"sites/*/site.yml, site.yml", "sites/*/, application-prod.yml"})
+  void appliesTheLimitsToTheFilesOfAWildcardImport(String location, String name)
+      throws IOException {
+    shop.resource("more.properties", "spring.config.import=optional:file:" + location);
+    enlarge("sites/eu/application-test.yml");
+    shop.file("sites/us/" + name, "b: c");
+
+    shop.file("sites/eu/" + name, doubling(10));
+    assertThat(run("policy --profiles prod").out()).contains("secret/data/aliased");
+
+    String file = Path.of("sites", "eu", name).toString();
+    shop.file("sites/eu/" + name, "a: [");
+    assertThat(run("policy --profiles prod").err()).contains(file + " is not valid YAML");
+
+    shop.file("sites/eu/" + name, doubling(30));
+    assertThat(run("policy --profiles prod").err()).contains(file + " is larger than 1 MiB with");
+
+    enlarge("sites/eu/" + name);
+    assertThat(run("policy --profiles prod").err()).contains(file + " is larger than 1 MiB,");
+  }
+
   @Test
   void leavesTheAliasesOfAnotherProfileUnexpanded() {
     String yaml = doubling(30) + "spring.datasource.password: Xk29dm3kLq0z\n";
@@ -210,6 +234,16 @@ class LargeFilesTests {
 
     assertThat(run("audit").out())
         .contains(name + " is longer than 250,000 values", "1 skipped file");
+  }
+
+  @Test
+  void namesTheFileThatHasTooManyValues() throws IOException {
+    TextFile many =
+        TextFile.read(Files.writeString(home.resolve("a"), "1 ".repeat(250_001)), "a.json");
+    TextFile few = TextFile.read(Files.writeString(home.resolve("b"), "1"), "b.json");
+
+    assertThatThrownBy(many::settings).hasMessageStartingWith("a.json is longer than 250,000");
+    assertThat(few.settings()).hasSize(1);
   }
 
   @Test

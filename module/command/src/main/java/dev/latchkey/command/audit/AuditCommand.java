@@ -126,7 +126,6 @@ public final class AuditCommand implements Callable<Integer> {
     if (writeBaseline) {
       tell("Wrote " + BASELINE);
     }
-    Optional<String> ignored = FileLimit.takeLastRead(); // no file is to blame for a large report
     if (output == null) {
       console.print(format.render(audit));
     } else {

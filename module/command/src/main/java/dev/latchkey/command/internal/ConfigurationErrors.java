@@ -47,11 +47,11 @@ final class ConfigurationErrors {
       return new LatchkeyException(
           file + " is not UTF-8", "Save it as UTF-8, which Spring Boot requires of YAML files.");
     }
-    Optional<String> nesting = FileLimit.nesting(ex);
-    if (nesting.isPresent()) {
+    Optional<String> limit = FileLimit.ofParser(ex);
+    if (limit.isPresent()) {
       return new LatchkeyException(
-          "%s is %s, which is the most that Spring Boot reads".formatted(file, nesting.get()),
-          "Join the names of several levels with dots.");
+          "%s is %s".formatted(file, limit.get()),
+          "Spring Boot cannot read it either. Join the names of several levels with dots.");
     }
     String line =
         ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null

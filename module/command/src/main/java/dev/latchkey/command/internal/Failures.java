@@ -1,7 +1,6 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.FileErrors;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -69,11 +68,8 @@ public final class Failures {
   }
 
   private static LatchkeyException exhausted(String resource, String cause, String option) {
-    Optional<String> file = FileLimit.takeLastRead();
     return new LatchkeyException(
-        "The command ran out of "
-            + resource
-            + file.map(". The last file that it read is "::concat).orElse(""),
+        "The command ran out of " + resource,
         "Check whether a file or a value is unusually %s. To give Java more, set JDK_JAVA_OPTIONS to %s."
             .formatted(cause, option));
   }

@@ -76,6 +76,15 @@ final class FilteredResources extends DefaultResourceLoader {
         : Optional.of(new Filtered(ApplicationResources.in(module, name), module, filters));
   }
 
+  /** Applies the limits to a file that Spring Boot is about to open without this loader. */
+  void check(Path file) {
+    try {
+      new Filtered(file, project, false).getInputStream().close();
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+  }
+
   /** The file that was opened last, which is the one that Spring Boot failed to parse. */
   String lastRead() {
     return lastRead;

@@ -1,7 +1,6 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.command.internal.build.Build;
-import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.vault.internal.shell.HomeDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -32,8 +31,6 @@ public record Invocation(Launcher launcher, Map<String, String> variables, @Null
     } catch (OutOfMemoryError | StackOverflowError ex) {
       Failures.print(ex, launcher, err);
       return CommandLine.ExitCode.SOFTWARE;
-    } finally {
-      FileLimit.takeLastRead();
     }
   }
 

@@ -1,12 +1,9 @@
 package dev.latchkey.command.internal;
 
-import dev.latchkey.command.internal.file.Directories;
-import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.sealed.internal.SealedSettings;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
+import org.springframework.boot.bootstrap.DefaultBootstrapContext;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -39,12 +37,6 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
 
   ConfigurableEnvironment read(Selection selection, ApplicationResources classPath)
       throws IOException {
-    checkFilesOfWildcard(selection, classPath);
-    return read(selection, classPath, ";optional:%1$sconfig/*/");
-  }
-
-  private ConfigurableEnvironment read(
-      Selection selection, ApplicationResources classPath, String wildcard) throws IOException {
     String root = directory.toUri().toString();
     Map<String, Object> settings = new HashMap<>();
     settings.put(ServerImports.PROPERTY, true);
@@ -52,7 +44,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     settings.put("spring.config.name", String.join(",", names));
     settings.put(
         "spring.config.location",
-        ("optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/" + wildcard)
+        "optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/;optional:%1$sconfig/*/"
             .formatted(root, root + "src/main/resources/")
             .replace(root, root.replace(",", "%2C").replace(";", "%3B").replace("*", "%2A")));
     if (!selection.profiles().isEmpty()) {
@@ -69,8 +61,10 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
         .replace(VARIABLES, new SystemEnvironmentPropertySource(VARIABLES, visible));
     environment.getPropertySources().addFirst(new MapPropertySource("project", settings));
     FilteredResources files = new FilteredResources(classPath, classPath.classes());
+    DefaultBootstrapContext bootstrap = new DefaultBootstrapContext();
+    bootstrap.register(FilteredResources.class, InstanceSupplier.of(files));
     try {
-      ConfigDataEnvironmentPostProcessor.applyTo(environment, files, null, List.of());
+      ConfigDataEnvironmentPostProcessor.applyTo(environment, files, bootstrap, List.of());
     } catch (RuntimeException | StackOverflowError ex) {
       throw ConfigurationErrors.explain(ex, files.lastRead());
     }
@@ -82,36 +76,6 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     environment.getPropertySources().addFirst(new MapPropertySource("standIns", standIns));
     ConfigurationPropertySources.attach(environment);
     return environment;
-  }
-
-  /** Spring Boot opens the files in the directories below {@code config} without our loader. */
-  private void checkFilesOfWildcard(Selection selection, ApplicationResources classPath)
-      throws IOException {
-    List<File> files =
-        Directories.children(directory.resolve("config"))
-            .flatMap(each -> Directories.children(each.toPath()))
-            .filter(
-                file ->
-                    file.isFile()
-                        && file.canRead()
-                        && new ProjectLayout(names).isConfiguration(file.getName()))
-            .toList();
-    for (File file : files) {
-      try {
-        FileLimit.checkAliases(FileLimit.read(file.toPath()), file.getPath());
-      } catch (FileLimit.Exceeded ex) {
-        if (isLoaded(file.getName().replaceFirst("\\.\\w+$", ""), read(selection, classPath, ""))) {
-          throw ex;
-        }
-      }
-    }
-  }
-
-  private boolean isLoaded(String file, ConfigurableEnvironment environment) {
-    String[] active = environment.getActiveProfiles();
-    return names.contains(file)
-        || Stream.of(active.length == 0 ? environment.getDefaultProfiles() : active)
-            .anyMatch(profile -> names.stream().anyMatch(it -> file.equals(it + "-" + profile)));
   }
 
   private void limitConfigTrees(ConfigurableEnvironment environment) throws IOException {

@@ -21,7 +21,7 @@ class ExhaustedJvmTests {
 
   @ParameterizedTest
   @CsvSource({"memory, -Xmx", "stack space, -Xss"})
-  void namesTheLastFileAndUndoesTheChanges(String resource, String option, @TempDir Path directory)
+  void namesTheOptionAndUndoesTheChanges(String resource, String option, @TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("input.txt"), resource);
     StringWriter text = new StringWriter();
@@ -33,8 +33,8 @@ class ExhaustedJvmTests {
 
     assertThat(code).isOne();
     assertThat(text.toString())
-        .contains("ran out of " + resource, "input.txt", "JDK_JAVA_OPTIONS to " + option)
-        .doesNotContain("\tat ");
+        .contains("ran out of " + resource, "JDK_JAVA_OPTIONS to " + option)
+        .doesNotContain("\tat ", "input.txt");
     assertThat(file).hasContent(resource);
   }
 

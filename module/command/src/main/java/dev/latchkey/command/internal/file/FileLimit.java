@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /**
  * Bounds the files that the command reads whole, so that a small heap is enough. It counts the
@@ -26,15 +28,8 @@ public enum FileLimit {
 
   private static final int MAX_SETTINGS = 250_000;
 
-  private static final Pattern NESTING =
-      Pattern.compile(
-          "(?:Nesting Depth exceeded max |Document nesting depth .*? allowed \\()(\\d+)");
-
   private static final String SPLIT =
       "Check that it is the right file. If it is, move its bulk data to a file of its own.";
-
-  /** An error of the JVM says nothing about its cause, and can occur long after the reading. */
-  private static final ThreadLocal<String> LAST_READ = new ThreadLocal<>();
 
   private final int mebibytes;
 
@@ -61,7 +56,6 @@ public enum FileLimit {
 
   /** Returns the content of a stream, and closes the stream. */
   public byte[] read(InputStream stream, String name) throws IOException {
-    LAST_READ.set(name);
     try (stream) {
       byte[] bytes = stream.readNBytes((mebibytes << 20) + 1);
       check(bytes.length, name);
@@ -105,17 +99,20 @@ public enum FileLimit {
   /** Fails if the reader of a file has found too many settings. Each repeats its parents' names. */
   static void check(List<Setting> settings) {
     if (settings.size() > MAX_SETTINGS) {
-      throw new Exceeded(
-          Optional.ofNullable(LAST_READ.get()).orElse("A file"),
-          "longer than 250,000 values",
-          SPLIT);
+      throw new Exceeded("A file", "longer than 250,000 values", SPLIT);
     }
   }
 
-  /** Returns the limit of a parser of YAML or JSON, if it has failed because of the depth. */
-  public static Optional<String> nesting(RuntimeException failure) {
-    Matcher limit = NESTING.matcher(String.valueOf(failure.getMessage()));
-    return limit.lookingAt() ? Optional.of(deeperThan(limit.group(1))) : Optional.empty();
+  /** Returns the limits of a parser of YAML or JSON, unless a failure has another cause. */
+  public static Optional<String> ofParser(RuntimeException failure) {
+    String others = ", or exceeds another limit of the parser";
+    if (failure instanceof StreamConstraintsException) {
+      return Optional.of(deeperThan(StreamReadConstraints.DEFAULT_MAX_DEPTH) + others);
+    }
+    // SnakeYAML has subclasses for errors of syntax, and a cause for those of encoding
+    return failure.getClass() == YAMLException.class && failure.getCause() == null
+        ? Optional.of(deeperThan(new LoaderOptions().getNestingDepthLimit()) + others)
+        : Optional.empty();
   }
 
   /** Returns the refusal of XML with more than {@link #MAX_LEVELS} levels. */
@@ -123,15 +120,8 @@ public enum FileLimit {
     return new Exceeded(name, deeperThan(MAX_LEVELS), "Check that each element is closed.");
   }
 
-  private static String deeperThan(Object levels) {
+  private static String deeperThan(int levels) {
     return "nested deeper than %s levels".formatted(levels);
-  }
-
-  /** Returns the name of the file that this thread has read last, and forgets it. */
-  public static Optional<String> takeLastRead() {
-    Optional<String> name = Optional.ofNullable(LAST_READ.get());
-    LAST_READ.remove();
-    return name;
   }
 
   /** A file is beyond a limit. A subcommand that can do without the file skips it. */
@@ -147,6 +137,11 @@ public enum FileLimit {
     /** Returns the limit, in words that follow "The file is". */
     public String reason() {
       return reason;
+    }
+
+    /** Returns the same refusal with the name of the file, which a reader of text does not know. */
+    Exceeded of(String file) {
+      return new Exceeded(file, reason, action());
     }
   }
 }

@@ -94,7 +94,14 @@ public record TextFile(
    * @throws JacksonException if it is not valid JSON
    */
   public List<Setting> settings() {
-    String content = withoutMark(text);
+    try {
+      return settingsIn(withoutMark(text));
+    } catch (FileLimit.Exceeded ex) {
+      throw ex.of(name);
+    }
+  }
+
+  private List<Setting> settingsIn(String content) {
     return switch (kind()) {
       case PROPERTIES -> inContext(PropertiesSettings.of(content, Form.PROPERTIES));
       case YAML -> inContext(YamlSettings.of(text));

@@ -137,7 +137,7 @@ public record Scan(
         invalid.add(file.name());
         notes.put(
             file.name(),
-            FileLimit.nesting(ex).orElse("not valid " + file.kind().label() + position(ex)));
+            FileLimit.ofParser(ex).orElse("not valid " + file.kind().label() + position(ex)));
       }
       return file.lines();
     }
