@@ -2,6 +2,7 @@ package dev.latchkey.env.internal.raw;
 
 import static dev.latchkey.env.internal.raw.PropertyLayers.uniform;
 
+import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;
@@ -242,7 +243,7 @@ public final class InheritedLogins {
       next =
           next.stream()
               .filter(name -> reached.add(ConfigurationPropertyName.adapt(name, '.')))
-              .flatMap(name -> PropertyLayers.placeholdersIn(text(layers, name)))
+              .flatMap(name -> Placeholders.namesIn(text(layers, name)))
               .filter(follows.and(name -> !name.contains("@")))
               .collect(Collectors.toSet());
     }
@@ -256,7 +257,7 @@ public final class InheritedLogins {
       RawValue secret = layers.property(client + ".secret").orElseThrow();
       return Stream.concat(
               Stream.of(secret),
-              PropertyLayers.placeholdersIn(secret.text())
+              Placeholders.namesIn(secret.text())
                   .flatMap(name -> layers.placeholder(name).stream()))
           .anyMatch(each -> layers.outranks(each, value));
     }

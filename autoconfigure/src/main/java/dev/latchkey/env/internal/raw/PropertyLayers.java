@@ -2,6 +2,7 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.imports.SecretImport;
+import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -50,8 +50,6 @@ final class PropertyLayers {
 
   /** Such a file belongs to one machine, even if a build has packaged it. */
   private static final Pattern DOTENV = Pattern.compile("\\.env[\\]\\[.']");
-
-  private static final Pattern PLACEHOLDER_NAME = Pattern.compile("(?<=\\$\\{)[^${}:]++");
 
   private static final Pattern SEPARATOR = Pattern.compile("[-_.\\[\\]]");
 
@@ -171,7 +169,7 @@ final class PropertyLayers {
     Map<String, Set<String>> found = new HashMap<>();
     forEachConfigured(
         (name, text) ->
-            Stream.concat(Stream.of(name), placeholdersIn(text))
+            Stream.concat(Stream.of(name), Placeholders.namesIn(text))
                 .forEach(
                     each ->
                         found
@@ -179,11 +177,6 @@ final class PropertyLayers {
                                 SecretProperties.bare(each), key -> new LinkedHashSet<>())
                             .add(name)));
     return found;
-  }
-
-  /** Returns the names in the placeholders of a text, also of those in fallbacks. */
-  static Stream<String> placeholdersIn(String text) {
-    return PLACEHOLDER_NAME.matcher(text).results().map(MatchResult::group);
   }
 
   /** Returns the canonical names of the properties in all layers that list theirs. */

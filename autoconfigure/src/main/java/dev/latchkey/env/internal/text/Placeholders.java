@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.AbstractPropertyResolver;
 
@@ -53,6 +54,21 @@ public final class Placeholders {
         .mapToObj(i -> pieces.get(2 * i + 1))
         .map(piece -> placeholder(piece.substring(PREFIX.length(), piece.length() - 1)))
         .toList();
+  }
+
+  /**
+   * Returns the names that the placeholders of a text ask for, also in fallbacks and inside of
+   * other names. A text that {@linkplain #isTooDeep is too deep} has none, since it is refused.
+   */
+  public static Stream<String> namesIn(String text) {
+    return isTooDeep(text) ? Stream.empty() : in(text).stream().flatMap(Placeholders::namesOf);
+  }
+
+  private static Stream<String> namesOf(Placeholder placeholder) {
+    String name = placeholder.name();
+    return Stream.concat(
+        name.contains(PREFIX) ? namesIn(name) : Stream.of(name),
+        Stream.ofNullable(placeholder.fallback()).flatMap(Placeholders::namesIn));
   }
 
   /** Returns whether more than {@link #MAX_DEPTH} placeholders are nested. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.env.internal.RandomTexts;
 import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,23 @@ class PlaceholdersTests {
 
   private final PropertyPlaceholderHelper spring =
       new PropertyPlaceholderHelper("${", "}", ":", '\\', false);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"${a}-${b}", "\\${a}${b}", "${a:${b:${c}}}", "${a:\\${b}}", "${a", "${a:{b}}${c}"})
+  void listsTheNamesThatSpringAsksFor(String text) {
+    List<String> asked = new ArrayList<>();
+    new PropertyPlaceholderHelper("${", "}", ":", '\\', true)
+        .replacePlaceholders(
+            text,
+            name -> {
+              asked.add(name);
+              return null;
+            });
+    asked.removeIf(name -> name.contains(":")); // Spring first asks for the whole text
+
+    assertThat(Placeholders.namesIn(text)).containsExactlyElementsOf(asked);
+  }
 
   @ParameterizedTest
   @ValueSource(

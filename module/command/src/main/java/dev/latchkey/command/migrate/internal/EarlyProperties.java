@@ -33,8 +33,6 @@ record EarlyProperties(Set<String> referenced) {
               + "|jasypt|spring\\.(?:config|profiles"
               + "|cloud\\.(?:vault|config|aws|azure|consul|gcp|kubernetes|zookeeper)))\\..*");
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
-
   static EarlyProperties among(List<Setting> settings) {
     EarlyProperties early = new EarlyProperties(new HashSet<>());
     settings.forEach(each -> early.referenced.addAll(withinNames(each)));
@@ -52,7 +50,7 @@ record EarlyProperties(Set<String> referenced) {
   }
 
   private static Stream<String> namesIn(String text) {
-    return PLACEHOLDER.matcher(text).results().map(each -> uniform(each.group(1)));
+    return Placeholders.namesIn(text).map(each -> uniform(each));
   }
 
   private static List<String> withinNames(Setting setting) {

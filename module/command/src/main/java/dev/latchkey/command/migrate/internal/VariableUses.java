@@ -35,8 +35,6 @@ record VariableUses(
   /** Replaces a value, so that only the name and the position show a secret. */
   static final String ANY_VALUE = "tiger42";
 
-  private static final Pattern NAME = Pattern.compile("\\$\\{([\\w.\\[\\]-]++)[:}]");
-
   private static final Pattern IN_CODE =
       Pattern.compile(
           "(?:\\$\\{|(?<!System)\\.get(?:Required)?Property\\(\\s*\")([\\w.-]++)[:}\"]");
@@ -62,9 +60,9 @@ record VariableUses(
           .flatMap(value -> Placeholders.in(value).stream())
           .flatMap(
               outer ->
-                  NAME.matcher("${" + outer.text() + "}")
-                      .results()
-                      .map(each -> new Use(each.group(1), setting, outer)));
+                  Placeholders.namesIn("${" + outer.text() + "}")
+                      .filter(each -> each.matches("[\\w.\\[\\]-]+"))
+                      .map(each -> new Use(each, setting, outer)));
     }
 
     boolean isOutermost() {
