@@ -5,7 +5,7 @@ import dev.latchkey.client.ClientSecrets.SecretBeans;
 import dev.latchkey.client.SecretClients.Connector;
 import dev.latchkey.client.login.internal.BootLogin;
 import dev.latchkey.client.login.internal.IgnoredLogin;
-import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.IgnoredSettings;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +101,7 @@ final class ClientConnector<T> implements Connector {
     boolean hasUsername = !field.isEmpty() && read.secret().current().has(field);
     RotatingCredentials credentials =
         Optional.ofNullable(hasUsername ? null : secret.prefix())
-            .flatMap(prefix -> InheritedLogins.in(environment).usernameOf(prefix))
+            .flatMap(prefix -> ReplacedLogins.in(environment).usernameOf(prefix))
             .map(environment::getProperty)
             .filter(StringUtils::hasText)
             .map(read::withInheritedUsername)

@@ -1,7 +1,7 @@
 package dev.latchkey.client;
 
-import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 
 /**
- * Binds {@link InheritedLogins} as if they were not set, and so resolves none of them. A login is
+ * Binds {@link ReplacedLogins} as if they were not set, and so resolves none of them. A login is
  * bound after all if a client without a rotating secret can get it too.
  */
 final class InheritedLoginsBindHandler extends AbstractBindHandler {
@@ -49,7 +49,7 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
   }
 
   private boolean isSkipped(String property) {
-    InheritedLogins logins = InheritedLogins.in(properties);
+    ReplacedLogins logins = ReplacedLogins.in(properties);
     Predicate<String> isSkipped = each -> logins.contain(each) && logins.isInherited(each);
     return logins.clientOf(property).filter(it -> !clients.share(it, isSkipped)).isPresent();
   }

@@ -2,7 +2,7 @@ package dev.latchkey.client.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
-import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ public final class OwnCredentials {
       RotatingCredentials credentials, String client, Environment environment) {
     String secret = String.valueOf(credentials.property("secret"));
     Optional<String> origin =
-        InheritedLogins.in(environment).contradictionOf(secret.replaceFirst("\\.secret$", ""));
+        ReplacedLogins.in(environment).contradictionOf(secret.replaceFirst("\\.secret$", ""));
     return new LatchkeyException(
         "%s: %s also has a password of its own%s"
             .formatted(credentials, client, origin.map(" from "::concat).orElse("")),
@@ -37,7 +37,7 @@ public final class OwnCredentials {
 
   /** Returns the value of a login's property, or null if it is not set or a secret replaces it. */
   public static @Nullable String unlessReplaced(String property, Environment environment) {
-    return InheritedLogins.valueOf(property, environment).orElse(null);
+    return ReplacedLogins.valueOf(property, environment).orElse(null);
   }
 
   /**

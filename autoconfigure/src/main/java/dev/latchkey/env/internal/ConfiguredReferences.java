@@ -2,12 +2,12 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
-import dev.latchkey.env.internal.raw.InheritedLogins;
 import dev.latchkey.env.internal.raw.JasyptWrappers;
 import dev.latchkey.env.internal.raw.NotEmptyProperties;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUse;
 import dev.latchkey.env.internal.raw.ReferenceUses;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.secret.SecretReference;
 import java.util.Collection;
@@ -77,7 +77,7 @@ public record ConfiguredReferences(
     }
     // policies and backups must be complete before the variables are removed
     lookups.addAll(new NotEmptyProperties(known).references());
-    lookups.addAll(InheritedLogins.in(properties).referencesInDoubt(properties));
+    lookups.addAll(ReplacedLogins.in(properties).referencesInDoubt(properties));
     Set<SecretReference> optional = new HashSet<>(lookups);
     optional.removeAll(required);
     Set<SecretReference> followed = new LinkedHashSet<>();

@@ -1,6 +1,6 @@
 package dev.latchkey.client.login.internal;
 
-import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.IgnoredSettings;
 
 /**
@@ -24,7 +24,7 @@ public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasU
     String prefix = boot.bootPrefix();
     String provided =
         "the client logs in with %s. Remove it, unless another bean needs it".formatted(secret);
-    InheritedLogins replaced = InheritedLogins.in(settings.environment());
+    ReplacedLogins replaced = ReplacedLogins.in(settings.environment());
     if (hasUsername && !replaced.isInherited(prefix + ".username")) {
       settings.warn(provided, prefix, "username");
     }

@@ -103,7 +103,7 @@ public final class HiddenProperty {
   }
 
   private String nameOfValue() {
-    return SecretProperties.bare(hiding.name());
+    return Spellings.bare(hiding.name());
   }
 
   private Optional<Comparison> heldBy(List<HiddenProperty> others) {

@@ -132,7 +132,7 @@ public final class HiddenReferences {
         });
     found.values().removeIf(List::isEmpty);
     if (!found.isEmpty()) {
-      found.keySet().removeIf(InheritedLogins.in(properties)::isUnused);
+      found.keySet().removeIf(ReplacedLogins.in(properties)::isUnused);
     }
     return found.values().stream().flatMap(List::stream).toList();
   }

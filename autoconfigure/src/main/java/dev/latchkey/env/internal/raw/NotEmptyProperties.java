@@ -95,7 +95,7 @@ public final class NotEmptyProperties {
     List<String> names = new ArrayList<>();
     Binder.get(environment).bind(PROPERTY, Bindable.listOf(String.class)).ifBound(names::addAll);
     if (!names.isEmpty()) {
-      names.removeIf(InheritedLogins.in(properties)::isUnused);
+      names.removeIf(ReplacedLogins.in(properties)::isUnused);
     }
     return names;
   }

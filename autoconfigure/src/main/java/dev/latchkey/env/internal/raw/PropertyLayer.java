@@ -45,7 +45,7 @@ record PropertyLayer(
         SingletonSupplier.of(
             () ->
                 variablesOf(source).keySet().stream()
-                    .collect(Collectors.groupingBy(SecretProperties::bare))));
+                    .collect(Collectors.groupingBy(Spellings::bare))));
   }
 
   static Map<String, Object> variablesOf(PropertySource<?> source) {
@@ -55,7 +55,7 @@ record PropertyLayer(
   /** Returns a copy of the variables that may answer a name. */
   Map<String, Object> variablesLike(String name) {
     Map<String, Object> alike = new HashMap<>();
-    for (String each : spellings.obtain().getOrDefault(SecretProperties.bare(name), List.of())) {
+    for (String each : spellings.obtain().getOrDefault(Spellings.bare(name), List.of())) {
       alike.put(each, variablesOf(source).getOrDefault(each, ""));
     }
     return alike;

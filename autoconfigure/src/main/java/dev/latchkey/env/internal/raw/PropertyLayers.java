@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -162,7 +161,7 @@ final class PropertyLayers {
 
   /** The properties whose name or placeholder is a spelling of a value's name. Asks no source. */
   Set<String> mentioning(RawValue value) {
-    return mentions.obtain().getOrDefault(SecretProperties.bare(value.name()), Set.of());
+    return mentions.obtain().getOrDefault(Spellings.bare(value.name()), Set.of());
   }
 
   private Map<String, Set<String>> findMentions() {
@@ -174,7 +173,7 @@ final class PropertyLayers {
                     each ->
                         found
                             .computeIfAbsent(
-                                SecretProperties.bare(each), key -> new LinkedHashSet<>())
+                                Spellings.bare(each), key -> new LinkedHashSet<>())
                             .add(name)));
     return found;
   }
@@ -203,7 +202,7 @@ final class PropertyLayers {
 
   /**
    * Returns the form that all spellings of a name have in common. Unlike {@link
-   * SecretProperties#bare}, which only selects candidates, it keeps different keys of a map apart.
+   * Spellings#bare}, which only selects candidates, it keeps different keys of a map apart.
    */
   static String uniform(String name) {
     return SEPARATOR.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
@@ -211,12 +210,12 @@ final class PropertyLayers {
 
   /** Finds a property in any spelling. Only placeholders use a name in upper case. */
   Optional<RawValue> property(String name) {
-    return name.matches("[A-Z0-9_]+") ? placeholder(name) : find(name, relaxed(name));
+    return name.matches("[A-Z0-9_]+") ? placeholder(name) : find(name, Spellings.relaxed(name));
   }
 
   /** Finds the value of a placeholder, for which Spring Boot relaxes only a canonical name. */
   Optional<RawValue> placeholder(String name) {
-    return RawProperties.isForeignSecret(name)
+    return Spellings.isForeignSecret(name)
         ? Optional.empty()
         : find(name, ConfigurationPropertyName.ofIfValid(name));
   }
@@ -232,9 +231,5 @@ final class PropertyLayers {
       }
     }
     return Optional.empty();
-  }
-
-  static ConfigurationPropertyName relaxed(String name) {
-    return ConfigurationPropertyName.adapt(DataObjectPropertyName.toDashedForm(name), '.');
   }
 }

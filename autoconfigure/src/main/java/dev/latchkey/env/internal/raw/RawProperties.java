@@ -80,8 +80,6 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   private static final Pattern PATH = Pattern.compile("[a-z][a-z0-9-]*@[^${}#?:]*");
 
-  private static final Pattern FOREIGN = Pattern.compile("[\\w.-]++(?:@|://)");
-
   private static final String ENABLED = "latchkey.enabled";
 
   private final ConfigurableEnvironment environment;
@@ -196,14 +194,9 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
         .orElse(null);
   }
 
-  /** Whether a name has the form of another library's secret, such as {@code sm@name}. */
-  static boolean isForeignSecret(String name) {
-    return FOREIGN.matcher(name).lookingAt() && !SecretReference.isReference(name);
-  }
-
   /** As {@link #raw}, but asks no source for a foreign secret that it would have to fetch. */
   private @Nullable String inspect(String name) {
-    if (!isForeignSecret(name)) {
+    if (!Spellings.isForeignSecret(name)) {
       return raw(name);
     }
     return overriding()

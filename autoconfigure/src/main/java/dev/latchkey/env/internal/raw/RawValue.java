@@ -29,7 +29,7 @@ record RawValue(
     return layer.source().equals(other.layer.source())
         && variable().equals(other.variable())
         && (variable().isPresent()
-            || PropertyLayers.relaxed(name).equals(PropertyLayers.relaxed(other.name)));
+            || Spellings.relaxed(name).equals(Spellings.relaxed(other.name)));
   }
 
   /** Whether it is blank, and a script or a platform has passed it, which may be by mistake. */
@@ -58,7 +58,7 @@ record RawValue(
         && without(new HashMap<>(PropertyLayer.variablesOf(layer.source())))
                 .orElse(layer)
                 .relaxed()
-                .containsDescendantOf(PropertyLayers.relaxed(list))
+                .containsDescendantOf(Spellings.relaxed(list))
             != ConfigurationPropertyState.ABSENT;
   }
 

@@ -47,7 +47,7 @@ public final class ReferenceUses {
 
   /**
    * Searches the effective properties: those that are not overridden by a property source with
-   * higher precedence, in any spelling, and do not only supply {@link InheritedLogins}.
+   * higher precedence, in any spelling, and do not only supply {@link ReplacedLogins}.
    */
   public static ReferenceUses in(RawProperties properties) {
     List<ConfigurationProperty> effective = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class ReferenceUses {
       above.add(source);
     }
     if (!effective.isEmpty()) {
-      InheritedLogins logins = InheritedLogins.in(properties);
+      ReplacedLogins logins = ReplacedLogins.in(properties);
       effective.removeIf(each -> logins.isUnused(each.getName().toString()));
     }
     return new ReferenceUses(properties, effective);

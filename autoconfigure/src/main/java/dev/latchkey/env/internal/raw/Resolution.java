@@ -51,7 +51,7 @@ final class Resolution {
   }
 
   private @Nullable String answer(String name) {
-    if (RawProperties.isForeignSecret(name)) {
+    if (Spellings.isForeignSecret(name)) {
       throw new NotComparableException("The property needs a secret from another library");
     }
     if (Placeholders.separator(name) >= 0) {

@@ -46,7 +46,7 @@ public final class SecretProperties {
   private final Predicate<String> gaveOut;
   private final Predicate<String> mayHold;
 
-  private volatile @Nullable PropertyNames known;
+  private volatile @Nullable PropertySnapshot known;
 
   /**
    * @param gaveOut whether a text is or contains a secret that was resolved before
@@ -71,7 +71,7 @@ public final class SecretProperties {
         || value instanceof CharSequence text && isSecretText(text.toString())) {
       return true;
     }
-    PropertyNames names = names();
+    PropertySnapshot names = names();
     Object written = raw == null ? null : raw.getProperty(name);
     return showsCredential(names, value, written)
         || leadsToSecret(names, written)
@@ -83,7 +83,7 @@ public final class SecretProperties {
 
   /** Notices every change to the names of a source, also one that keeps their number. */
   public void checkNames() {
-    PropertyNames names = known;
+    PropertySnapshot names = known;
     if (names != null && !names.check()) {
       known = null;
     }
@@ -92,14 +92,14 @@ public final class SecretProperties {
   /** Returns whether a property is masked since it, or one of its parents, resolves to a secret. */
   boolean contain(ConfigurationPropertyName name) {
     checkNames();
-    PropertyNames names = names();
+    PropertySnapshot names = names();
     return isSecret(names, name) || anyIsSecret(names, names.atOrAbove(name.toString()));
   }
 
   /** Returns whether a list, map or object is masked since it contains a secret. */
   boolean containBelow(ConfigurationPropertyName name) {
     checkNames();
-    PropertyNames names = names();
+    PropertySnapshot names = names();
     return anyIsSecret(names, names.atOrBelow(name.toString()));
   }
 
@@ -113,11 +113,11 @@ public final class SecretProperties {
     return environment.resolvePlaceholders(property.getValue().toString());
   }
 
-  private PropertyNames names() {
-    PropertyNames names = known;
+  private PropertySnapshot names() {
+    PropertySnapshot names = known;
     if (names == null || !names.fit(environment)) {
       names =
-          new PropertyNames(
+          new PropertySnapshot(
               environment,
               name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name));
       known = names;
@@ -125,17 +125,17 @@ public final class SecretProperties {
     return names;
   }
 
-  private static boolean isSecret(PropertyNames names, ConfigurationPropertyName name) {
+  private static boolean isSecret(PropertySnapshot names, ConfigurationPropertyName name) {
     return isSecret(names, names.find(name))
         || names.parentsOf(name).stream().anyMatch(each -> isSecret(names, names.find(each)));
   }
 
-  private static boolean isSecret(PropertyNames names, @Nullable ConfigurationProperty property) {
+  private static boolean isSecret(PropertySnapshot names, @Nullable ConfigurationProperty property) {
     return property != null && (isImported(property) || leadsToSecret(names, property.getValue()));
   }
 
   private static boolean anyIsSecret(
-      PropertyNames names, Stream<PropertyNames.RelaxedEntry> entries) {
+      PropertySnapshot names, Stream<PropertySnapshot.RelaxedEntry> entries) {
     return entries.anyMatch(
         each -> isSecret(names, each.source().getConfigurationProperty(each.name())));
   }
@@ -145,13 +145,13 @@ public final class SecretProperties {
         && property.getSource().getUnderlyingSource() instanceof ImportedPropertySource;
   }
 
-  private static boolean leadsToSecret(PropertyNames names, @Nullable Object raw) {
+  private static boolean leadsToSecret(PropertySnapshot names, @Nullable Object raw) {
     return raw instanceof CharSequence text && names.properties().mayLeadToSecret(text.toString());
   }
 
   /** Returns whether text is a secret, or sets a credential as a command line or JSON does. */
   private boolean isSecretText(String text) {
-    String bare = bare(text);
+    String bare = Spellings.bare(text);
     return (bare.contains("latchkey") && LOGIN.matcher(bare).find())
         || MasterKeyText.mayBeIn(text)
         || gaveOut.test(text);
@@ -163,8 +163,8 @@ public final class SecretProperties {
    * @param raw the value before jasypt decrypts it
    */
   private static boolean showsCredential(
-      PropertyNames names, @Nullable Object value, @Nullable Object raw) {
-    for (PropertyNames.Entry credential : names.selected()) {
+      PropertySnapshot names, @Nullable Object value, @Nullable Object raw) {
+    for (PropertySnapshot.Entry credential : names.selected()) {
       String text = Objects.toString(credential.source().getProperty(credential.name()), "");
       String secret = names.properties().resolveWithoutLookups(text).strip();
       if (!secret.isEmpty() && (shows(value, secret) || shows(raw, secret))) {
@@ -179,24 +179,12 @@ public final class SecretProperties {
   }
 
   private static boolean isCredential(String name) {
-    String bare = bare(name);
+    String bare = Spellings.bare(name);
     if (!bare.startsWith("latchkey")) {
       return false;
     }
     return bare.equals("latchkeymasterkey")
         || OF_IMPORTED_KEY.matcher(bare).matches()
         || (LOGIN.matcher(bare).lookingAt() && CREDENTIALS.stream().anyMatch(bare::endsWith));
-  }
-
-  /** Returns the letters and digits of a name, which each variable for that name has too. */
-  static String bare(String name) {
-    StringBuilder bare = new StringBuilder(name.length());
-    for (int i = 0; i < name.length(); i++) {
-      char each = name.charAt(i);
-      if (each < 128 && Character.isLetterOrDigit(each)) {
-        bare.append(Character.toLowerCase(each));
-      }
-    }
-    return bare.toString();
   }
 }

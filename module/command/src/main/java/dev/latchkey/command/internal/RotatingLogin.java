@@ -1,7 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.env.internal.raw.ClientLogins;
-import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.secret.SecretReference;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public record RotatingLogin(String client, String path, Environment environment)
 
   /** Returns the replaced property that has the username for a secret without one. */
   public Optional<String> inheritedUsername() {
-    return InheritedLogins.in(environment).usernameOf(client);
+    return ReplacedLogins.in(environment).usernameOf(client);
   }
 
   /** Policies leave out an inherited username that is replaced, so the secret has to supply one. */

@@ -1,7 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.internal.RotatingLogin;
-import dev.latchkey.env.internal.raw.InheritedLogins;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -61,8 +61,8 @@ enum PoolSetting {
     boolean isReplaced = isVariable(general, environment) && !isVariable(ofHikari, environment);
     return Optional.of(ofHikari)
         .filter(it -> isHikari && !isReplaced)
-        .flatMap(it -> InheritedLogins.valueOf(it, environment))
-        .or(() -> InheritedLogins.valueOf(general, environment));
+        .flatMap(it -> ReplacedLogins.valueOf(it, environment))
+        .or(() -> ReplacedLogins.valueOf(general, environment));
   }
 
   private static boolean isVariable(String name, Environment environment) {

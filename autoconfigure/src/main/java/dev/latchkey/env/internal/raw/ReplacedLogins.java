@@ -30,7 +30,7 @@ import org.springframework.util.function.SingletonSupplier;
  * property stays in the environment, so a placeholder that names it still gets its value. Finding
  * the properties looks up no secret.
  */
-public final class InheritedLogins {
+public final class ReplacedLogins {
 
   private static final Pattern URL_OF_OWN_POOL =
       Pattern.compile(
@@ -45,15 +45,15 @@ public final class InheritedLogins {
 
   private Supplier<Set<ConfigurationPropertyName>> unused = Set::of;
 
-  private InheritedLogins() {}
+  private ReplacedLogins() {}
 
   /** Finds the logins in the current property sources. */
-  public static InheritedLogins in(Environment environment) {
+  public static ReplacedLogins in(Environment environment) {
     return in(new RawProperties((ConfigurableEnvironment) environment));
   }
 
-  public static InheritedLogins in(RawProperties properties) {
-    InheritedLogins logins = new InheritedLogins();
+  public static ReplacedLogins in(RawProperties properties) {
+    ReplacedLogins logins = new ReplacedLogins();
     if (ClientLogins.mayBeIn(properties) && properties.isEnabled()) {
       PropertyLayers layers = PropertyLayers.of(properties);
       logins.findLogins(layers, properties);

@@ -4,14 +4,12 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +27,7 @@ import org.springframework.util.function.SingletonSupplier;
  * An index of the names that an environment has at one moment, so that a question about one
  * property does not list all others. It keeps no values.
  */
-final class PropertyNames {
-
-  private static final Pattern IGNORED = Pattern.compile("[^A-Za-z0-9.\\[\\]]");
-  private static final Pattern SEPARATORS = Pattern.compile("[.\\[\\]]+");
+final class PropertySnapshot {
 
   private final List<Outline> outline;
   private final List<List<String>> names = new ArrayList<>();
@@ -61,7 +56,7 @@ final class PropertyNames {
   /**
    * @param selection chooses the names for {@link #selected}
    */
-  PropertyNames(ConfigurableEnvironment environment, Predicate<String> selection) {
+  PropertySnapshot(ConfigurableEnvironment environment, Predicate<String> selection) {
     this.outline =
         environment.getPropertySources().stream().map(it -> new Outline(it, sizeOf(it))).toList();
     for (Outline each : outline) {
@@ -128,7 +123,7 @@ final class PropertyNames {
    * app.clients[Order-Data].password}.
    */
   Stream<RelaxedEntry> atOrAbove(String name) {
-    String plain = plain(name);
+    String plain = Spellings.plain(name);
     return IntStream.range(0, plain.length())
         .filter(i -> plain.charAt(i) == '.')
         .mapToObj(i -> byPlainName.get().getOrDefault(plain.substring(0, i + 1), List.of()))
@@ -137,7 +132,7 @@ final class PropertyNames {
 
   /** Returns a property and those below it, in any spelling. */
   Stream<RelaxedEntry> atOrBelow(String name) {
-    String plain = plain(name);
+    String plain = Spellings.plain(name);
     return byPlainName.get().subMap(plain, plain + Character.MAX_VALUE).values().stream()
         .flatMap(Collection::stream);
   }
@@ -148,18 +143,12 @@ final class PropertyNames {
       if (source instanceof IterableConfigurationPropertySource all) {
         for (ConfigurationPropertyName name : all) {
           index
-              .computeIfAbsent(plain(name.toString()), it -> new ArrayList<>(1))
+              .computeIfAbsent(Spellings.plain(name.toString()), it -> new ArrayList<>(1))
               .add(new RelaxedEntry(source, name));
         }
       }
     }
     return index;
-  }
-
-  /** Ends with a dot, so that a name starts with those of its parents only. */
-  private static String plain(String name) {
-    String kept = IGNORED.matcher(name + ".").replaceAll("");
-    return SEPARATORS.matcher(kept).replaceAll(".").toLowerCase(Locale.ROOT);
   }
 
   private static List<String> namesOf(PropertySource<?> source) {
@@ -170,7 +159,7 @@ final class PropertyNames {
 
   private static int sizeOf(PropertySource<?> source) {
     if (source instanceof CompositePropertySource composite) {
-      return composite.getPropertySources().stream().mapToInt(PropertyNames::sizeOf).sum();
+      return composite.getPropertySources().stream().mapToInt(PropertySnapshot::sizeOf).sum();
     }
     return source.getSource() instanceof Map<?, ?> map ? map.size() : 0;
   }
