@@ -5,6 +5,7 @@ import dev.latchkey.client.ClientSecrets.SecretBeans;
 import dev.latchkey.client.SecretClients.Connector;
 import dev.latchkey.client.login.internal.BootLogin;
 import dev.latchkey.client.login.internal.IgnoredLogin;
+import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.IgnoredSettings;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -31,6 +33,7 @@ final class ClientConnector<T> implements Connector {
   private final SecretBeans secretBeans;
   private final ClientSecrets secrets;
   private final Environment environment;
+  private final RawProperties properties;
   private final Set<ClientSecret> checked = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
@@ -39,6 +42,7 @@ final class ClientConnector<T> implements Connector {
     this.client = client;
     this.beans = beans;
     this.environment = environment;
+    this.properties = new RawProperties((ConfigurableEnvironment) environment);
     this.secretBeans = new SecretBeans(beans, environment);
     this.secrets = new ClientSecrets(client, beans, environment);
   }
@@ -101,7 +105,7 @@ final class ClientConnector<T> implements Connector {
     boolean hasUsername = !field.isEmpty() && read.secret().current().has(field);
     RotatingCredentials credentials =
         Optional.ofNullable(hasUsername ? null : secret.prefix())
-            .flatMap(prefix -> ReplacedLogins.in(environment).usernameOf(prefix))
+            .flatMap(prefix -> ReplacedLogins.in(properties).usernameOf(prefix))
             .map(environment::getProperty)
             .filter(StringUtils::hasText)
             .map(read::withInheritedUsername)

@@ -37,7 +37,9 @@ public final class OwnCredentials {
 
   /** Returns the value of a login's property, or null if it is not set or a secret replaces it. */
   public static @Nullable String unlessReplaced(String property, Environment environment) {
-    return ReplacedLogins.valueOf(property, environment).orElse(null);
+    return ReplacedLogins.in(environment).contain(property)
+        ? null
+        : environment.getProperty(property);
   }
 
   /**

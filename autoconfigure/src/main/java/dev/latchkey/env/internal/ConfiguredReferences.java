@@ -77,7 +77,7 @@ public record ConfiguredReferences(
     }
     // policies and backups must be complete before the variables are removed
     lookups.addAll(new NotEmptyProperties(known).references());
-    lookups.addAll(ReplacedLogins.in(properties).referencesInDoubt(properties));
+    lookups.addAll(ReplacedLogins.in(properties).referencesInDoubt());
     Set<SecretReference> optional = new HashSet<>(lookups);
     optional.removeAll(required);
     Set<SecretReference> followed = new LinkedHashSet<>();

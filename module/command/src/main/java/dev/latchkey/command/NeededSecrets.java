@@ -4,9 +4,9 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.RotatingLogin;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.env.internal.ConfiguredReferences;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -43,14 +43,9 @@ record NeededSecrets(Project project, ConfiguredReferences references) {
     for (SecretReference each : references.lookups()) {
       all.add(new Need(each, each, references.optional().contains(each), following.test(each)));
     }
-    List<RotatingLogin> logins = RotatingLogin.in(references.environment());
+    ReplacedLogins logins = ReplacedLogins.in(references.environment());
     for (SecretReference each : references.followed()) {
-      List<SecretReference> fields =
-          logins.stream()
-              .filter(login -> login.path().equals(each.toString()))
-              .flatMap(RotatingLogin::required)
-              .distinct()
-              .toList();
+      List<SecretReference> fields = logins.requiredIn(each);
       for (SecretReference field : fields.isEmpty() ? List.of(each) : fields) {
         all.add(new Need(each, field, false, true));
       }

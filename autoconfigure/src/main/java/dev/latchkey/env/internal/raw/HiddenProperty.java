@@ -122,7 +122,7 @@ public final class HiddenProperty {
   private Optional<Comparison> neededElsewhere(
       Function<SecretReference, Optional<String>> secrets) {
     try {
-      return layers.mentioning(hiding).stream()
+      return properties.recentSnapshot().mentioning(hiding.name()).stream()
           .filter(other -> wouldChange(other, secrets))
           .findFirst()
           .map(

@@ -85,10 +85,7 @@ public final class HiddenReferences {
   private List<HiddenProperty> findEmptied(Function<SecretReference, Set<String>> fields) {
     return find(fields, reference -> true).stream()
         .filter(HiddenProperty::isEmptied)
-        .filter(
-            it ->
-                !new UnusedLogins(environment, PropertyLayers.of(environment, fields))
-                    .contain(it.name()))
+        .filter(it -> !properties.recentSnapshot().logins().mayBeEmpty(it.name()))
         .toList();
   }
 
@@ -117,7 +114,8 @@ public final class HiddenReferences {
     if (!properties.isEnabled()) {
       return List.of();
     }
-    PropertyLayers layers = PropertyLayers.of(environment, fields);
+    PropertySnapshot snapshot = properties.snapshot();
+    PropertyLayers layers = snapshot.layers(fields);
     Map<String, List<HiddenProperty>> found = new LinkedHashMap<>();
     layers.forEachConfigured(
         (name, text) -> {
@@ -131,9 +129,7 @@ public final class HiddenReferences {
           }
         });
     found.values().removeIf(List::isEmpty);
-    if (!found.isEmpty()) {
-      found.keySet().removeIf(ReplacedLogins.in(properties)::isUnused);
-    }
+    found.keySet().removeIf(name -> snapshot.logins().isUnused(name));
     return found.values().stream().flatMap(List::stream).toList();
   }
 

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The properties that the application lists as never empty. A login that a rotating secret replaces
@@ -40,10 +39,10 @@ public final class NotEmptyProperties {
    */
   public void check(Function<SecretReference, Optional<String>> secrets) {
     List<String> empty = new ArrayList<>();
-    SingletonSupplier<PropertyLayers> layers = SingletonSupplier.of(this::layers);
     for (String name : names()) {
-      originIfEmpty(name, layers.obtain(), secrets)
-          .filter(origin -> !new UnusedLogins(environment, layers.obtain()).contain(name))
+      PropertySnapshot snapshot = properties.recentSnapshot();
+      originIfEmpty(name, snapshot.layers(), secrets)
+          .filter(_ -> !snapshot.logins().mayBeEmpty(name))
           .ifPresent(it -> empty.add(Printable.name("%s is empty (%s)".formatted(name, it))));
     }
     if (!empty.isEmpty()) {
@@ -76,7 +75,9 @@ public final class NotEmptyProperties {
     Set<String> names = new LinkedHashSet<>(names());
     Map<String, Set<String>> references = new HashMap<>();
     if (!names.isEmpty()) {
-      layers()
+      properties
+          .recentSnapshot()
+          .layers()
           .forEachConfigured(
               (name, text) -> {
                 if (names.contains(name) && properties.leadsToSecret(text)) {
@@ -98,9 +99,5 @@ public final class NotEmptyProperties {
       names.removeIf(ReplacedLogins.in(properties)::isUnused);
     }
     return names;
-  }
-
-  private PropertyLayers layers() {
-    return PropertyLayers.of(environment, path -> Set.of());
   }
 }

@@ -2,41 +2,32 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.imports.SecretImport;
-import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.ResourcePropertySource;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The raw values of an environment with their sources, as they are or without one value. Looks up
- * no secret: an imported property has the reference to its field as its text.
+ * The raw values of a snapshot with their sources, as they are or without one value. Looks up no
+ * secret: an imported property has the reference to its field as its text.
  */
 final class PropertyLayers {
 
@@ -50,49 +41,31 @@ final class PropertyLayers {
   /** Such a file belongs to one machine, even if a build has packaged it. */
   private static final Pattern DOTENV = Pattern.compile("\\.env[\\]\\[.']");
 
-  private static final Pattern SEPARATOR = Pattern.compile("[-_.\\[\\]]");
-
   private final List<PropertyLayer> layers;
   private final List<RawValue> removed;
-  private final SingletonSupplier<List<String>> names;
-  private final SingletonSupplier<Map<String, Set<String>>> mentions =
-      SingletonSupplier.of(this::findMentions);
 
   private PropertyLayers(List<PropertyLayer> layers, List<RawValue> removed) {
     this.layers = layers;
     this.removed = removed;
-    this.names =
-        SingletonSupplier.of(
-            () -> layers.stream().flatMap(each -> namesIn(each.relaxed())).distinct().toList());
   }
 
   /**
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   static PropertyLayers of(
-      ConfigurableEnvironment environment, Function<SecretReference, Set<String>> fields) {
-    return of(new RawProperties(environment), fields, it -> onlyRepeatsVariables(it, environment));
-  }
-
-  /** Returns layers from which no variable will be removed. */
-  static PropertyLayers of(RawProperties properties) {
-    return of(properties, path -> Set.of(), source -> false);
-  }
-
-  private static PropertyLayers of(
-      RawProperties properties,
-      Function<SecretReference, Set<String>> fields,
-      Predicate<PropertySource<?>> repeats) {
+      Iterable<ConfigurationPropertySource> sources,
+      ConfigurableEnvironment environment,
+      Function<SecretReference, Set<String>> fields) {
     boolean hasPackaged =
-        StreamSupport.stream(properties.spliterator(), false)
+        environment.getPropertySources().stream()
             .anyMatch(each -> PACKAGED.matcher(each.getName()).matches());
     List<PropertyLayer> layers = new ArrayList<>();
-    for (ConfigurationPropertySource each : properties.indexed()) {
+    for (ConfigurationPropertySource each : sources) {
       if (each.getUnderlyingSource() instanceof ImportedPropertySource imported) {
         layers.add(PropertyLayer.of(asReferences(imported, fields), true));
       } else if (each.getUnderlyingSource() instanceof PropertySource<?> source) {
-        layers.add(
-            new PropertyLayer(source, each, isOwn(source, hasPackaged), repeats.test(source)));
+        boolean repeats = onlyRepeatsVariables(source, environment);
+        layers.add(new PropertyLayer(source, each, isOwn(source, hasPackaged), repeats));
       }
     }
     return new PropertyLayers(layers, List.of());
@@ -159,53 +132,9 @@ final class PropertyLayers {
     }
   }
 
-  /** The properties whose name or placeholder is a spelling of a value's name. Asks no source. */
-  Set<String> mentioning(RawValue value) {
-    return mentions.obtain().getOrDefault(Spellings.bare(value.name()), Set.of());
-  }
-
-  private Map<String, Set<String>> findMentions() {
-    Map<String, Set<String>> found = new HashMap<>();
-    forEachConfigured(
-        (name, text) ->
-            Stream.concat(Stream.of(name), Placeholders.namesIn(text))
-                .forEach(
-                    each ->
-                        found
-                            .computeIfAbsent(
-                                Spellings.bare(each), key -> new LinkedHashSet<>())
-                            .add(name)));
-    return found;
-  }
-
-  /** Returns the canonical names of the properties in all layers that list theirs. */
-  List<String> names() {
-    return names.obtain();
-  }
-
-  static Stream<String> namesIn(PropertySource<?> source) {
-    return source instanceof EnumerablePropertySource
-        ? namesIn(ConfigurationPropertySource.from(source))
-        : Stream.empty();
-  }
-
-  private static Stream<String> namesIn(@Nullable ConfigurationPropertySource source) {
-    return source instanceof IterableConfigurationPropertySource all
-        ? all.stream().map(ConfigurationPropertyName::toString)
-        : Stream.empty();
-  }
-
   /** Returns whether a value is in a layer of higher precedence than another value. */
   boolean outranks(RawValue value, RawValue other) {
     return layers.indexOf(value.layer()) < layers.indexOf(other.layer());
-  }
-
-  /**
-   * Returns the form that all spellings of a name have in common. Unlike {@link
-   * Spellings#bare}, which only selects candidates, it keeps different keys of a map apart.
-   */
-  static String uniform(String name) {
-    return SEPARATOR.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
   }
 
   /** Finds a property in any spelling. Only placeholders use a name in upper case. */

@@ -11,7 +11,6 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,11 +27,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.env.PropertySourceInfo;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -86,6 +83,8 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   private volatile @Nullable Iterable<ConfigurationPropertySource> unwrapped;
 
+  private volatile @Nullable PropertySnapshot snapshot;
+
   /** The sources with the names that they had at one moment; null to follow their names. */
   private final @Nullable List<ConfigurationPropertySource> fixed;
 
@@ -93,35 +92,29 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     this(environment, null);
   }
 
-  private RawProperties(
+  RawProperties(
       ConfigurableEnvironment environment, @Nullable List<ConfigurationPropertySource> fixed) {
     this.environment = environment;
     this.fixed = fixed;
   }
 
-  /** Returns properties that read the names of the sources once, and their values each time. */
-  static RawProperties withCurrentNames(ConfigurableEnvironment environment) {
-    return new RawProperties(environment, new RawProperties(environment).indexed());
+  /** Returns the current snapshot, which is a new one only if a source or a name has changed. */
+  PropertySnapshot snapshot() {
+    PropertySnapshot known = snapshot;
+    if (known != null && !known.hasSameNames()) {
+      snapshot = null;
+    }
+    return recentSnapshot();
   }
 
-  /**
-   * Returns the sources for a search of many names. For each name that a mutable source lacks,
-   * Spring Boot would otherwise list all its names again. An immutable source keeps the index that
-   * the environment has for it.
-   */
-  List<ConfigurationPropertySource> indexed() {
-    IdentityHashMap<Object, ConfigurationPropertySource> immutable = new IdentityHashMap<>();
-    for (ConfigurationPropertySource each : ConfigurationPropertySources.get(environment)) {
-      if (each.getUnderlyingSource() instanceof PropertySourceInfo source && source.isImmutable()) {
-        immutable.put(source, each);
-      }
+  /** As {@link #snapshot}, but lists no names, and so misses a change that keeps their number. */
+  PropertySnapshot recentSnapshot() {
+    PropertySnapshot known = snapshot;
+    if (known == null || !known.hasSameSources()) {
+      known = new PropertySnapshot(environment);
+      snapshot = known;
     }
-    List<ConfigurationPropertySource> sources = new ArrayList<>();
-    for (ConfigurationPropertySource each : ConfigurationPropertySources.from(this)) {
-      sources.add(immutable.getOrDefault(each.getUnderlyingSource(), each));
-    }
-    ConfigurationPropertyCaching.get(sources).enable();
-    return sources;
+    return known;
   }
 
   @Override

@@ -52,7 +52,8 @@ public final class ReferenceUses {
   public static ReferenceUses in(RawProperties properties) {
     List<ConfigurationProperty> effective = new ArrayList<>();
     List<ConfigurationPropertySource> above = new ArrayList<>();
-    for (ConfigurationPropertySource source : properties.indexed()) {
+    PropertySnapshot snapshot = properties.snapshot();
+    for (ConfigurationPropertySource source : snapshot.properties().relaxed()) {
       if (source instanceof IterableConfigurationPropertySource names && mayRefer(source)) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property = source.getConfigurationProperty(name);
@@ -67,10 +68,7 @@ public final class ReferenceUses {
       }
       above.add(source);
     }
-    if (!effective.isEmpty()) {
-      ReplacedLogins logins = ReplacedLogins.in(properties);
-      effective.removeIf(each -> logins.isUnused(each.getName().toString()));
-    }
+    effective.removeIf(each -> snapshot.logins().isUnused(each.getName().toString()));
     return new ReferenceUses(properties, effective);
   }
 

@@ -42,11 +42,14 @@ public final class SecretProperties {
           "nonce",
           "pin");
 
+  /** A constant, because the snapshot remembers the names that it selects. */
+  private static final Predicate<String> OWN_CREDENTIAL =
+      name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name);
+
   private final ConfigurableEnvironment environment;
   private final Predicate<String> gaveOut;
   private final Predicate<String> mayHold;
-
-  private volatile @Nullable PropertySnapshot known;
+  private final RawProperties properties;
 
   /**
    * @param gaveOut whether a text is or contains a secret that was resolved before
@@ -55,6 +58,7 @@ public final class SecretProperties {
   public SecretProperties(
       ConfigurableEnvironment environment, Predicate<String> gaveOut, Predicate<String> mayHold) {
     this.environment = environment;
+    this.properties = new RawProperties(environment);
     this.gaveOut = gaveOut;
     this.mayHold = mayHold;
   }
@@ -71,7 +75,7 @@ public final class SecretProperties {
         || value instanceof CharSequence text && isSecretText(text.toString())) {
       return true;
     }
-    PropertySnapshot names = names();
+    PropertySnapshot names = properties.recentSnapshot();
     Object written = raw == null ? null : raw.getProperty(name);
     return showsCredential(names, value, written)
         || leadsToSecret(names, written)
@@ -83,23 +87,18 @@ public final class SecretProperties {
 
   /** Notices every change to the names of a source, also one that keeps their number. */
   public void checkNames() {
-    PropertySnapshot names = known;
-    if (names != null && !names.check()) {
-      known = null;
-    }
+    properties.snapshot();
   }
 
   /** Returns whether a property is masked since it, or one of its parents, resolves to a secret. */
   boolean contain(ConfigurationPropertyName name) {
-    checkNames();
-    PropertySnapshot names = names();
+    PropertySnapshot names = properties.snapshot();
     return isSecret(names, name) || anyIsSecret(names, names.atOrAbove(name.toString()));
   }
 
   /** Returns whether a list, map or object is masked since it contains a secret. */
   boolean containBelow(ConfigurationPropertyName name) {
-    checkNames();
-    PropertySnapshot names = names();
+    PropertySnapshot names = properties.snapshot();
     return anyIsSecret(names, names.atOrBelow(name.toString()));
   }
 
@@ -113,24 +112,13 @@ public final class SecretProperties {
     return environment.resolvePlaceholders(property.getValue().toString());
   }
 
-  private PropertySnapshot names() {
-    PropertySnapshot names = known;
-    if (names == null || !names.fit(environment)) {
-      names =
-          new PropertySnapshot(
-              environment,
-              name -> StringUtils.startsWithIgnoreCase(name, "latchkey") && isCredential(name));
-      known = names;
-    }
-    return names;
-  }
-
   private static boolean isSecret(PropertySnapshot names, ConfigurationPropertyName name) {
     return isSecret(names, names.find(name))
         || names.parentsOf(name).stream().anyMatch(each -> isSecret(names, names.find(each)));
   }
 
-  private static boolean isSecret(PropertySnapshot names, @Nullable ConfigurationProperty property) {
+  private static boolean isSecret(
+      PropertySnapshot names, @Nullable ConfigurationProperty property) {
     return property != null && (isImported(property) || leadsToSecret(names, property.getValue()));
   }
 
@@ -164,7 +152,7 @@ public final class SecretProperties {
    */
   private static boolean showsCredential(
       PropertySnapshot names, @Nullable Object value, @Nullable Object raw) {
-    for (PropertySnapshot.Entry credential : names.selected()) {
+    for (PropertySnapshot.Entry credential : names.select(OWN_CREDENTIAL)) {
       String text = Objects.toString(credential.source().getProperty(credential.name()), "");
       String secret = names.properties().resolveWithoutLookups(text).strip();
       if (!secret.isEmpty() && (shows(value, secret) || shows(raw, secret))) {

@@ -39,6 +39,9 @@ class InheritedLoginsTests {
           '' | POOL | spring.datasource.password=REF;a.payments.url=${URL}
           '' | latchkey.r2dbc.secret=s | spring.r2dbc.password=REF;spring.liquibase.password=${spring.r2dbc.password};spring.liquibase.url=jdbc:a
           '' | POOL;latchkey.datasources.second.secret=s | spring.datasource.password=REF;a.reports.url=jdbc:b
+          '' | POOL | spring.datasource.password=REF;a.text=\\${spring.datasource.password}
+          '' | latchkey.datasources[dataSource].secret=s | spring.datasource.password=REF
+          '' | latchkey.oauth2.clients[My.Idp].secret=s | spring.security.oauth2.client.registration[My.Idp].client-secret=REF
           '' | latchkey.mongodb.secret=s | spring.mongodb.password=REF
           '' | latchkey.redis.secret=s | spring.data.redis.password=REF
           '' | latchkey.rabbitmq.secret=s | spring.rabbitmq.password=REF
@@ -98,6 +101,9 @@ class InheritedLoginsTests {
           '' | latchkey.datasources.reports.secret=s | a.reports.password=REF;a.reports.url=jdbc:a;api.reports.url=${URL}
           '' | latchkey.mail.senders.newsMailSender.secret=s | a.news.mail.password=REF;a.news.mail.host=x
           '' | latchkey.datasources.billingDataSource.secret=s | app.billing.password=REF;app.billing.url=${URL}
+          '' | latchkey.redis.secret=s | spring.redis.password=REF
+          '' | POOL | spring.data.source.password=REF
+          '' | POOL | spring.datasource-hikari.password=REF
           '' | latchkey.redis.secret=s | spring.data.redis.sentinel.password=REF
           '' | latchkey.rabbitmq.secret=s | spring.rabbitmq.password=REF;spring.rabbitmq.stream.host=a
           '' | latchkey.kafka.secret=s | spring.kafka.streams.properties.sasl.jaas.config=REF
@@ -115,6 +121,19 @@ class InheritedLoginsTests {
 
     assertThat(hidden(environment("PW=old", "", shared))).hasSize(1);
     assertThat(hidden(environment("PW=old", "POOL", shared))).isEmpty();
+  }
+
+  @Test
+  void judgesAgainOnlyWhenTheSourcesChange() {
+    ConfigurableEnvironment environment = environment("", "POOL", "spring.datasource.password=x");
+    RawProperties properties = new RawProperties(environment);
+    ReplacedLogins first = ReplacedLogins.in(properties);
+
+    assertThat(first.contain("spring.datasource.password")).isTrue();
+    assertThat(ReplacedLogins.in(properties)).isSameAs(first);
+
+    environment.getPropertySources().replace("profile", new MapPropertySource("profile", Map.of()));
+    assertThat(ReplacedLogins.in(properties).contain("spring.datasource.password")).isFalse();
   }
 
   private static List<String> hidden(ConfigurableEnvironment environment) {

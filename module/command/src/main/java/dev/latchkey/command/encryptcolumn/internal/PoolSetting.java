@@ -1,8 +1,8 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.internal.RotatingLogin;
 import dev.latchkey.env.internal.raw.ReplacedLogins;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -28,41 +28,39 @@ enum PoolSetting {
    * and the pool's rotating secret.
    */
   Optional<String> in(Environment environment) {
-    Optional<RotatingLogin> login =
-        this == URL ? Optional.empty() : RotatingLogin.ofPool(environment);
-    if (login.isEmpty()
-        || PASSWORD.configured(environment).filter(StringUtils::hasText).isPresent()) {
-      return configured(environment);
-    }
-    return ofSecret(login.get())
-        .or(
-            () ->
-                login
-                    .filter(it -> this == USERNAME)
-                    .flatMap(RotatingLogin::inheritedUsername)
-                    .map(environment::getProperty))
-        .or(() -> configured(environment));
+    ReplacedLogins logins = ReplacedLogins.in(environment);
+    return logins
+        .primaryPool()
+        .filter(_ -> this != URL && PASSWORD.configured(logins, environment).orElse("").isBlank())
+        .flatMap(pool -> ofSecret(pool, logins, environment))
+        .or(() -> configured(logins, environment));
   }
 
   /** Looks up a field of the rotating secret, which need not have a username. */
-  private Optional<String> ofSecret(RotatingLogin login) {
+  private Optional<String> ofSecret(String pool, ReplacedLogins logins, Environment environment) {
     Optional<String> placeholder =
         this == USERNAME
-            ? login.username().map("${%s:}"::formatted)
-            : Optional.of("${%s}".formatted(login.password()));
+            ? logins.usernameIn(pool).map("${%s:}"::formatted)
+            : logins.passwordIn(pool).map("${%s}"::formatted);
     return placeholder
-        .map(login.environment()::resolveRequiredPlaceholders)
-        .filter(StringUtils::hasLength);
+        .map(environment::resolveRequiredPlaceholders)
+        .filter(StringUtils::hasLength)
+        .or(
+            () ->
+                logins
+                    .usernameOf(pool)
+                    .filter(_ -> this == USERNAME)
+                    .map(environment::getProperty));
   }
 
-  private Optional<String> configured(Environment environment) {
+  private Optional<String> configured(ReplacedLogins logins, Environment environment) {
     boolean isHikari =
         environment.getProperty("spring.datasource.type", "Hikari").contains("Hikari");
     boolean isReplaced = isVariable(general, environment) && !isVariable(ofHikari, environment);
-    return Optional.of(ofHikari)
-        .filter(it -> isHikari && !isReplaced)
-        .flatMap(it -> ReplacedLogins.valueOf(it, environment))
-        .or(() -> ReplacedLogins.valueOf(general, environment));
+    return (isHikari && !isReplaced ? Stream.of(ofHikari, general) : Stream.of(general))
+        .filter(it -> !logins.contain(it))
+        .flatMap(it -> Stream.ofNullable(environment.getProperty(it)))
+        .findFirst();
   }
 
   private static boolean isVariable(String name, Environment environment) {
