@@ -53,6 +53,7 @@ final class LookupCases {
         growing("imported-fields", 300, "fields of one import", n -> start(n, imports(1, n))),
         growing("imports", 10, "imports of 30 fields", n -> start(30 * n, imports(n, 30))),
         growing("sealed-file", 50, "lines, each with a reference", n -> start(n, sealed(n))),
+        growing("logins", 50, "other logins beside a pool with a secret", this::logins),
         growing("refresh", 50, "followed references, all of which change", this::refresh));
   }
 
@@ -102,6 +103,34 @@ final class LookupCases {
       require(
           results.stream().filter(it -> it.result() == Comparison.Result.EQUAL).count() == size,
           results);
+    };
+  }
+
+  /** The pool inherits a password, which its secret replaces. It opens no connection. */
+  private Work logins(int size) throws IOException {
+    String login =
+        """
+        app.values.c%1$d.url=jdbc:h2:mem:c%1$d
+        app.values.c%1$d.username=user
+        app.values.c%1$d.password=password""";
+    Supplier<SpringApplicationBuilder> application =
+        applications.configure(
+            LATCHKEY + "|.*\\.DataSourceAutoConfiguration",
+            """
+            spring.datasource.url=jdbc:h2:mem:shop
+            spring.datasource.password=${dir@developers#password}
+            latchkey.secrets.db.reference=dir@s0
+            latchkey.datasource.username-field=v0
+            latchkey.datasource.password-field=v1
+            """
+                + Secrets.mounted(applications.newDirectory(), 1, 2)
+                + lines(size, login::formatted));
+    return () -> {
+      try (ConfigurableApplicationContext context =
+          application.get().run("--latchkey.datasource.secret=db")) {
+        Map<String, String> values = context.getBean(Settings.class).getValues();
+        require(values.size() == 3 * size, values.keySet());
+      }
     };
   }
 
