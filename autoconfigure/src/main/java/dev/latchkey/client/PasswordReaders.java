@@ -33,7 +33,7 @@ record PasswordReaders(
       return clients.stream()
           .anyMatch(each -> secrets.of(each).isEmpty() && reads(each, new HashSet<>(clients)));
     } catch (LatchkeyException _) {
-      return false; // connecting the client fails with the same error, which names no binding
+      return false; // connecting the client reports this error, apart from any binding
     }
   }
 

@@ -53,7 +53,7 @@ final class LookupCases {
         growing("imported-fields", 300, "fields of one import", n -> start(n, imports(1, n))),
         growing("imports", 10, "imports of 30 fields", n -> start(30 * n, imports(n, 30))),
         growing("sealed-file", 50, "lines, each with a reference", n -> start(n, sealed(n))),
-        growing("logins", 50, "other logins beside a pool with a secret", this::logins),
+        growing("logins", 50, "other logins next to a rotating pool", this::logins),
         growing("refresh", 50, "followed references, all of which change", this::refresh));
   }
 
