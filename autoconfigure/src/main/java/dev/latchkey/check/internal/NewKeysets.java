@@ -98,7 +98,6 @@ public final class NewKeysets {
     return owned.stream().anyMatch(each -> backend.keysets().load(each).isPresent())
         || (!owned.isEmpty()
             && backend.keysets() instanceof ListingKeysetStore store
-            && store.documentNames(owned.getFirst().owner()).orElse(List.of()).stream()
-                .anyMatch(name -> !name.contains(".")));
+            && store.showsKeysetOf(owned.getFirst().owner()));
   }
 }

@@ -1,12 +1,14 @@
 package dev.latchkey.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.mock.env.MockEnvironment;
 
 /** When a server creates a keyset, here in the embedded store. */
 class NewKeysetsTests {
@@ -57,6 +62,29 @@ class NewKeysetsTests {
 
     Files.move(root.resolve("store"), root.resolve("other"));
     assertDecrypts(ciphertext, moved);
+  }
+
+  @Test
+  void createsNoStoreForAnEarlyLookupUnlessTheApplicationHasOnlySecrets() {
+    MockEnvironment environment = new MockEnvironment();
+    ProcessKind.SERVER.assumeIn(environment);
+    SpringApplication application = new SpringApplication(ImportApplication.class);
+    application.setEnvironment(environment);
+    TestPropertyValues.of(
+            "spring.main.cloud-platform=none",
+            "spring.main.log-startup-info=${vault@secret/shop#log:false}",
+            "latchkey.store.type=file",
+            directory("store"),
+            "latchkey.store.file.key=" + home.resolve("key"))
+        .applyTo(environment);
+
+    assertThatThrownBy(() -> application.run("--latchkey.keysets.orders.template=AES256_GCM"))
+        .hasStackTraceContaining("create-keys-at is not set");
+    assertThat(root).isEmptyDirectory();
+
+    environment.getPropertySources().remove("commandLineArgs");
+    Backend.create(environment).close();
+    assertThat(root.resolve("store/store")).isNotEmptyFile();
   }
 
   @Test

@@ -17,4 +17,9 @@ public interface ListingKeysetStore extends KeysetStore {
    * @throws dev.latchkey.LatchkeyException if the store does not answer
    */
   Optional<List<String>> documentNames(String owner);
+
+  /** Returns whether the store shows that an owner has stored a keyset. */
+  default boolean showsKeysetOf(String owner) {
+    return documentNames(owner).orElse(List.of()).stream().anyMatch(name -> !name.contains("."));
+  }
 }

@@ -6,6 +6,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.RecordingProxy;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -41,6 +42,19 @@ final class OwnersIntegrationTests {
     fails(withPrintedPolicy(line, "spring.application.name=shop-api"), "names another place");
     fails(withPrintedPolicy(line, OWNER + "-prod"), "names another place");
     fails(withPrintedPolicy(line, "latchkey.store.vault.path=keys"), "names another place");
+  }
+
+  @Test
+  void needsNoLineForAWorkerWithOtherKeysetsInHashiCorpVault() {
+    try (RecordingProxy proxy = RecordingProxy.before(server).likeHashiCorpVault()) {
+      String address = "latchkey.vault.uri=" + proxy.uri();
+      shop[shop.length - 1] = "latchkey.keysets.jobs.template=AES256_GCM";
+      fails(withPrintedPolicy(address), "create-keys-at is not set");
+      starts(withPrintedPolicy(address, line));
+
+      shop[shop.length - 1] = "latchkey.keysets.orders.template=AES256_GCM";
+      starts(withPrintedPolicy(address));
+    }
   }
 
   @Test

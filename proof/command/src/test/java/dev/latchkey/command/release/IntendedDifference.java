@@ -15,11 +15,19 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
   private static final String PLACE_OF_KEYS = "init writes the place of the first keys";
 
   static final List<IntendedDifference> ALL =
-      List.of(new IntendedDifference(PLACE_OF_KEYS, _ -> true, List.of("\\+ property of .*: latchkey\\.store\\.create-keys-at=.*")));
+      List.of(
+          new IntendedDifference(
+              PLACE_OF_KEYS,
+              _ -> true,
+              List.of("\\+ property of .*: latchkey\\.store\\.create-keys-at=.*")));
 
   /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
   static final List<IntendedDifference> OF_GOALS =
- List.of(new IntendedDifference(PLACE_OF_KEYS, _ -> true, List.of("\\+ LIBRARY_AFTER_INIT: file .*: latchkey\\.store\\.create-keys-at=.*")));
+      List.of(
+          new IntendedDifference(
+              PLACE_OF_KEYS,
+              _ -> true,
+              List.of("\\+ LIBRARY_AFTER_INIT: file .*: latchkey\\.store\\.create-keys-at=.*")));
 
   /** The differences of {@code add-to}, whose lines name a build of {@link AddToComparison}. */
   static final List<IntendedDifference> OF_ADD_TO = List.of();

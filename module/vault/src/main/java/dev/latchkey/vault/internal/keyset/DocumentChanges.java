@@ -160,6 +160,11 @@ public final class DocumentChanges implements ChangeMarks.Marks {
         : Optional.empty();
   }
 
+  /** An owner gets its mark with its first keyset. The kind of server may be unknown before. */
+  boolean hasMark(String owner) {
+    return !Boolean.FALSE.equals(values.isHashiCorp()) && read(owner, null).isPresent();
+  }
+
   private VaultAnswer request(PolicyLine listing, ReadProof proof) {
     return connection.get(listing.path(), "list=true", proof.index(), ResponseLimit.METADATA);
   }

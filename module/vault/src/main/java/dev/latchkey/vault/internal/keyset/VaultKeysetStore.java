@@ -140,6 +140,11 @@ public final class VaultKeysetStore implements ListingKeysetStore {
   }
 
   @Override
+  public boolean showsKeysetOf(String owner) {
+    return ListingKeysetStore.super.showsKeysetOf(owner) || changes.hasMark(owner);
+  }
+
+  @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     if (content.length() > MAX_LENGTH) {
       throw new ValueTooLargeException(
