@@ -97,7 +97,7 @@ class GoToProductionIntegrationTests {
     for (String profile : environments) {
       try (Machine server = new Machine(directory.resolve(profile))) {
         setVariables(profile, server);
-        server.variables.put(JarLauncher.PACKAGED, "true");
+        server.variables.put(JarLauncher.SERVER, "true");
         for (Page section : guide.sections(profile)) {
           follow(section, profile, server);
         }

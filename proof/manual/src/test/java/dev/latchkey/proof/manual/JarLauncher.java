@@ -1,14 +1,17 @@
 package dev.latchkey.proof.manual;
 
-import java.io.IOException;
+import dev.latchkey.store.internal.disk.ProcessKind;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.net.URL;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringApplicationRunListener;
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Starts a jar at the end of the class path, and shows it the system properties of {@code java
@@ -16,8 +19,8 @@ import java.util.jar.JarFile;
  */
 final class JarLauncher {
 
-  /** The variable that hides this project's tests, which would make the application a test. */
-  static final String PACKAGED = "PACKAGED";
+  /** The variable that makes the application a server, although tests are on its class path. */
+  static final String SERVER = "IS_SERVER";
 
   private JarLauncher() {}
 
@@ -25,25 +28,30 @@ final class JarLauncher {
   public static void main(String[] words) throws Throwable {
     System.setProperty("java.class.path", words[0]);
     System.setProperty("sun.java.command", String.join(" ", words));
-    if (System.getenv(PACKAGED) != null) {
-      Thread.currentThread().setContextClassLoader(new WithoutDirectories());
-    }
     String name;
     try (JarFile jar = new JarFile(words[0])) {
       name = jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
     }
     Class<?> main = Class.forName(name);
-    MethodHandles.privateLookupIn(main, MethodHandles.lookup())
-        .findStatic(main, "main", MethodType.methodType(void.class, String[].class))
-        .asFixedArity()
-        .invokeExact(Arrays.copyOfRange(words, 1, words.length));
+    MethodHandle start =
+        MethodHandles.privateLookupIn(main, MethodHandles.lookup())
+            .findStatic(main, "main", MethodType.methodType(void.class, String[].class))
+            .asFixedArity()
+            .bindTo(Arrays.copyOfRange(words, 1, words.length));
+    if (System.getenv(SERVER) == null) {
+      start.invokeExact();
+    } else {
+      SpringApplication.withHook(
+          _ -> new OnServer(), MethodHandleProxies.asInterfaceInstance(Runnable.class, start));
+    }
   }
 
-  private static final class WithoutDirectories extends ClassLoader {
+  private static final class OnServer implements SpringApplicationRunListener {
 
     @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-      return name.isEmpty() ? Collections.emptyEnumeration() : super.getResources(name);
+    public void environmentPrepared(
+        ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment) {
+      ProcessKind.SERVER.assumeIn(environment);
     }
   }
 }
