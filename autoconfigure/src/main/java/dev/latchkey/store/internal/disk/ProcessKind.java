@@ -70,7 +70,7 @@ public enum ProcessKind {
   static ProcessKind inProject(Environment environment, boolean isPackaged, boolean inContainer) {
     StoreChoice store = StoreChoice.in(environment);
     boolean isLocal;
-    if (!allowsDevelopment(environment)) { // such as with the profile h2
+    if (!allowsDevelopment(environment)) { // for example, the profile h2 is active
       boolean hasStoreInProject =
           store.isEmbedded()
               && EffectiveProperty.find(StoreChoice.DIRECTORY, environment).isEmpty();
