@@ -86,7 +86,8 @@ record DependentRules(Examination table, TypeRules types) {
     } else if (!isWhole
         && index.covers(column.name())
         && !index.isUnique()
-        && !IndexNames.isOfPlaintext(index)) {
+        && !IndexNames.isOfPlaintext(index)
+        && !IndexNames.isOfLowerCase(index)) {
       sees(
           column,
           Weight.CAVEAT,

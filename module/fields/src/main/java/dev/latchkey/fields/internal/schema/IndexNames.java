@@ -6,6 +6,7 @@ import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.sql.internal.ddl.KeyMeaning;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 final class IndexNames {
 
   private static final String PLAINTEXT = "_plain";
+  private static final String LOWER_CASE = "_lk_lower";
   private static final String NEXT = "_next";
   private static final String TEMPORARY = "_lk_new";
 
@@ -30,6 +32,16 @@ final class IndexNames {
   /** Whether an index is the rest of a unique key that has moved to blind indexes. */
   static boolean isOfPlaintext(TableIndex index) {
     return !index.isUnique() && index.name().endsWith(PLAINTEXT);
+  }
+
+  /** Returns whether an index serves only the search for duplicates among plaintext rows. */
+  static boolean isOfLowerCase(TableIndex index) {
+    return !index.isUnique() && index.name().endsWith(LOWER_CASE);
+  }
+
+  /** Names an index of the lower case of a column. */
+  TableIndex lowerCase(TableIndex index, String column) throws SQLException {
+    return free(index, stem(index.withParts(List.of(TableIndex.Part.of(column)))), LOWER_CASE);
   }
 
   /** Whether an index was left by statements that failed before it replaced a key. */

@@ -17,9 +17,11 @@ import dev.latchkey.sql.internal.ddl.KeyMeaning;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
@@ -53,6 +55,7 @@ final class KeyRules {
   private final List<TableIndex> created = new ArrayList<>();
   private final List<TableIndex> superseded = new ArrayList<>();
   private final List<UniqueRule> rules = new ArrayList<>();
+  private final Set<Column> searched = new HashSet<>();
 
   /** Takes the indexes of the table as they are after step 1, in the order of the catalog. */
   KeyRules(Examination table, List<TableIndex> altered, IndexNames names) {
@@ -393,8 +396,14 @@ final class KeyRules {
 
   /** Notes a key that the statements create, and returns the finding for each of its columns. */
   private List<Finding> require(
-      TableIndex key, List<Column> values, String text, List<Change> changes) {
+      TableIndex key, List<Column> values, String text, List<Change> ofKey) throws SQLException {
     created.add(key);
+    List<Change> changes = new ArrayList<>(ofKey);
+    for (Column column : values) {
+      if (searched.add(column)) {
+        changes.addAll(new SearchRules(table, names).forDuplicates(column));
+      }
+    }
     List<Finding> findings = new ArrayList<>();
     for (Column column : values) {
       Finding finding =

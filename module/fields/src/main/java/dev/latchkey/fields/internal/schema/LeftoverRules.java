@@ -24,6 +24,8 @@ record LeftoverRules(Examination table) {
       }
       if (hasMoved(index, column)) {
         offer(column, index, "The index %s serves only searches for plaintext, and the way back");
+      } else if (IndexNames.isOfLowerCase(index) && index.covers(column.name())) {
+        offer(column, index, "The index %s serves only searches for plaintext");
       } else if (IndexNames.isGenerated(index)
           && !index.isUnique()
           && servesAllSearches(index, column)

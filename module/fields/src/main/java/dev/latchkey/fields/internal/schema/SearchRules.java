@@ -1,5 +1,7 @@
 package dev.latchkey.fields.internal.schema;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.fields.internal.schema.Examination.Column;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.value.StoredForm;
@@ -10,6 +12,7 @@ import dev.latchkey.sql.internal.catalog.TableIndex.Kind;
 import dev.latchkey.sql.internal.catalog.TableIndex.State;
 import dev.latchkey.sql.internal.ddl.Change;
 import dev.latchkey.sql.internal.ddl.KeyMeaning;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +51,38 @@ record SearchRules(Examination table, IndexNames names) {
               .settledByPause()
               .correctedIn(Step.PREPARE, table.ddl().create(names.named(lookup))));
     }
+  }
+
+  /**
+   * Returns the index by which a write finds its duplicate among the plaintext rows, if it compares
+   * them in lower case. The index loses each row that gets its blind index.
+   */
+  List<Change> forDuplicates(Column column) throws SQLException {
+    ColumnNeeds needs = column.needs();
+    ColumnNeeds.Index index = requireNonNull(needs.index());
+    if (needs.isEncrypting()
+        || !index.isOfText()
+        || !index.foldsCase()
+        || !table.ddl().hasPartialIndexes()
+        || !column.value().shape().isText()
+        || Dialects.of(table.connection())
+            .findsByParameter(SqlName.of(needs.table()), SqlName.of(needs.name()), "a", "A")) {
+      return List.of();
+    }
+    String value = column.value().entry().storedName().text();
+    TableIndex lower =
+        TableIndex.of(
+                "",
+                column.value().entry().storedTable(),
+                Kind.INDEX,
+                List.of("lower(%s)".formatted(value)))
+            .where(column.indexName().text() + " is null");
+    boolean exists =
+        table.indexes().stream()
+            .filter(each -> each.state() != State.INVALID)
+            .anyMatch(
+                each -> KeyMeaning.of(each).parts().containsAll(KeyMeaning.of(lower).parts()));
+    return exists ? List.of() : table.ddl().create(names.lowerCase(lower, value));
   }
 
   /** Copies the composite indexes of a value, so that a search reads no more rows than before. */

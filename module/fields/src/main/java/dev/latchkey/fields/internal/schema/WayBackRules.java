@@ -97,6 +97,10 @@ final class WayBackRules {
             : original;
     List<Change> changes = new ArrayList<>(ddl.replace(key, restored, names.temporary(restored)));
     rest.map(ddl::drop).ifPresent(changes::add);
+    table.indexes().stream()
+        .filter(IndexNames::isOfLowerCase)
+        .filter(each -> indexesIn(key).stream().anyMatch(column -> each.covers(column.name())))
+        .forEach(each -> changes.add(ddl.drop(each)));
     return Collections.unmodifiableList(changes);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import java.sql.SQLException;
@@ -21,6 +22,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The statements of the judge, run on real servers and compared through their own catalogs. */
 class TableJudgeIntegrationTests extends JudgedTable {
+
+  /** The oracle is the planner, with the condition by which a write looks for its duplicate. */
+  @Test
+  void indexesTheLowerCaseOfPlaintextRowsUntilTheRolloutEnds() throws SQLException {
+    postgres(
+        TABLE,
+        "create unique index k on t (email)",
+        "create unique index l on t (lower(phone))",
+        "insert into t (id, email) select n, 'User' || n from generate_series(1, 20000) n");
+    String lower =
+        "select string_agg(indexname, ',') from pg_indexes"
+            + " where schemaname = current_schema() and indexname like '%lower'";
+    Verdict verdict = judge();
+
+    for (Step step : List.of(Step.PREPARE, Step.CONSTRAIN)) { // as in a pause
+      execute(
+          Ddl.statements(verdict.changes(step).stream().filter(it -> !it.isCheck()).toList())
+              .toArray(String[]::new));
+    }
+    execute("analyze t");
+
+    assertThat(
+            text(
+                "explain (format json) select email from t where (email_index in ('a', 'b')"
+                    + " or (email_index is null and lower(email) in (lower('USER7'))))"))
+        .contains("ix_t_email_lk_lower")
+        .doesNotContain("Seq Scan");
+    assertThat(text(lower)).isEqualTo("ix_t_email_lk_lower");
+    assertThat(judge().texts()).noneMatch(it -> it.contains("lk_lower"));
+    assertThat(TableJudge.leftovers(columns, connection).script().statements())
+        .contains("drop index if exists \"ix_t_email_lk_lower\"");
+    goBack();
+    assertThat(text("select coalesce((%s), 'none')".formatted(lower))).isEqualTo("none");
+  }
 
   @ParameterizedTest
   @ValueSource(
@@ -165,10 +200,10 @@ class TableJudgeIntegrationTests extends JudgedTable {
       delimiter = '|',
       textBlock =
           """
-          true  | unique index k on t (email)                | ix_t_email_index k_plain
+          true  | unique index k on t (email)                | ix_t_email_index ix_t_email_lk_lower k_plain
           true  | unique index k on t (lower(email))         | ix_t_email_index k_plain
-          true  | unique index k on t (shop, email)          | k_plain
-          true  | unique index k on t (email) where not gone | k_plain
+          true  | unique index k on t (shop, email)          | ix_t_email_lk_lower k_plain
+          true  | unique index k on t (email) where not gone | ix_t_email_lk_lower k_plain
           true  | index own_plain on t (email)               | ''
           false | unique index k on t (email)                | ix_t_email_index k_plain
           false | unique index k on t (shop, email)          | k_plain

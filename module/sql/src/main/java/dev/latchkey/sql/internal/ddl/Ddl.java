@@ -129,6 +129,10 @@ public class Ddl {
     return false;
   }
 
+  public boolean hasPartialIndexes() {
+    return false;
+  }
+
   public String dropDefault(SqlName table, SqlName column, ColumnShape shape) throws SQLException {
     return "alter table %s alter column %s drop default".formatted(table, column);
   }

@@ -114,6 +114,11 @@ final class PostgresDdl extends Ddl {
   }
 
   @Override
+  public boolean hasPartialIndexes() {
+    return true;
+  }
+
+  @Override
   public String dropForeignKey(ForeignKey key) {
     return dropConstraint(key.table(), key.name());
   }
