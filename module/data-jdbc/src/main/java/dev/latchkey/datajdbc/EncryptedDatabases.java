@@ -91,7 +91,8 @@ final class EncryptedDatabases {
               RelationalMappingContext context = template.getConverter().getMappingContext();
               if (EncryptingConverter.encrypts(template.getConverter())) {
                 encrypting.add(context);
-                of(template.getDataAccessStrategy()).addAll(context, withRepository);
+                EncryptedTables tables = of(template.getDataAccessStrategy());
+                columns.addPlain(tables.database(), tables.addAll(context, withRepository));
               } else {
                 plain.put(context, name);
               }

@@ -2,8 +2,10 @@ package dev.latchkey.datajdbc;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.PlainColumn;
 import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.Writer;
@@ -24,7 +26,9 @@ import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.data.relational.core.mapping.AggregatePath;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
 import org.springframework.data.relational.core.mapping.RelationalPersistentEntity;
+import org.springframework.data.relational.core.mapping.RelationalPersistentProperty;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
+import org.springframework.expression.ExpressionException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 
 /**
@@ -55,8 +59,10 @@ final class EncryptedTables {
    * Adds the columns of all aggregates that Spring Data knows.
    *
    * @param withRepository these are roots even if another aggregate contains them
+   * @return the columns of their writable attributes that are not encrypted
    */
-  synchronized void addAll(RelationalMappingContext context, Set<Class<?>> withRepository) {
+  synchronized List<PlainColumn> addAll(
+      RelationalMappingContext context, Set<Class<?>> withRepository) {
     List<AggregatePath> roots =
         context.getPersistentEntities().stream()
             .filter(RelationalPersistentEntity::hasIdProperty)
@@ -69,6 +75,32 @@ final class EncryptedTables {
             .collect(Collectors.toSet());
     roots.removeIf(root -> contained.contains(type(root)) && !withRepository.contains(type(root)));
     add(roots);
+    return roots.stream()
+        .flatMap(root -> EncryptedProperties.entities(root).stream())
+        .flatMap(entity -> plain(entity).stream())
+        .toList();
+  }
+
+  private List<PlainColumn> plain(AggregatePath entity) {
+    List<PlainColumn> found = new ArrayList<>();
+    try {
+      for (RelationalPersistentProperty each : entity.getRequiredLeafEntity()) {
+        AggregatePath path = entity.append(each);
+        if (!each.isEntity() && !each.isAnnotationPresent(Encrypted.class) && path.isWritable()) {
+          RelationalPersistentProperty id =
+              EncryptedProperties.row(path).getRequiredLeafEntity().getIdProperty();
+          found.add(
+              new PlainColumn(
+                  EncryptedProperties.name(each),
+                  table(path),
+                  sql(path.getColumnInfo().name()),
+                  id == null || id.isEntity() ? List.of() : List.of(sql(id.getColumnName()))));
+        }
+      }
+    } catch (ExpressionException ex) { // a name that only a request knows is never recorded
+      return found;
+    }
+    return found;
   }
 
   /** Adds the columns of an entity that is about to be written, unless they are known. */

@@ -17,6 +17,8 @@ import java.util.function.UnaryOperator;
  */
 public final class ReferenceNames {
 
+  private static final String CONVERTER = "former converter of the ";
+
   private final SharedDocument<Names> document;
 
   /**
@@ -52,6 +54,19 @@ public final class ReferenceNames {
     return document
         .change(keyset, needed ? Optional.of(Names.NONE) : Optional.empty(), change)
         .orElse(Names.NONE);
+  }
+
+  /**
+   * Returns the name that records a column's former converter, until the rows have moved. It has
+   * the kind {@link Kind#COUNTED}, and is a note about the column, not further data.
+   */
+  public static String converterOf(String column) {
+    return CONVERTER + column;
+  }
+
+  /** Returns whether a name is a result of {@link #converterOf}. */
+  public static boolean isConverter(String name) {
+    return name.startsWith(CONVERTER) && !name.contains(" (bean ");
   }
 
   /** What an instance can do with data. */

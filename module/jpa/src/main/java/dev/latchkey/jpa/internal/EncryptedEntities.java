@@ -58,6 +58,15 @@ public final class EncryptedEntities implements Integrator {
     new HiddenAnnotations(ignored.open()).register(factory);
     metadata.collectTableMappings().forEach(IndexMapping::moveConstraints);
     MappedTables mapped = new MappedTables(metadata, factory);
+    attributes
+        .factories()
+        .columns()
+        .addPlain(
+            FactoryDataSource.of(factory),
+            metadata.getEntityBindings().stream()
+                .filter(entity -> entity.getClassName() != null)
+                .flatMap(entity -> mapped.plain(entity).stream())
+                .toList());
     if (mapped.readable().isEmpty()) {
       return;
     }

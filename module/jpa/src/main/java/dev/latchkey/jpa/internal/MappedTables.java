@@ -2,7 +2,9 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.PlainColumn;
 import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.jpa.column.internal.Leaves;
 import dev.latchkey.jpa.index.internal.IndexConstraints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,9 +14,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.Join;
 import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Table;
 import org.hibernate.mapping.UnionSubclass;
 import org.hibernate.type.BasicType;
@@ -32,8 +36,8 @@ final class MappedTables {
     List<Table> readOnly = readOnly(metadata);
     for (Table table : metadata.collectTableMappings()) {
       if (table.isPhysicalTable()) { // else its columns are in the tables of subclasses
-        String name = factory.getSqlStringGenerationContext().format(table.getQualifiedTableName());
-        stored.put(table, columns(table, name, !table.isView() && !readOnly.contains(table)));
+        stored.put(
+            table, columns(table, name(table), !table.isView() && !readOnly.contains(table)));
       }
     }
     metadata.getEntityBindings().stream()
@@ -57,6 +61,32 @@ final class MappedTables {
         .filter(PersistentClass::isMutable)
         .forEach(entity -> tables.removeIf(entity.getTable()::equals));
     return tables;
+  }
+
+  /** Returns the columns to which an entity writes attributes that are not encrypted. */
+  List<PlainColumn> plain(PersistentClass entity) {
+    boolean hasOwnTable = entity instanceof UnionSubclass;
+    List<PlainColumn> columns = new ArrayList<>();
+    for (Property each :
+        Leaves.of(hasOwnTable ? entity.getPropertyClosure() : entity.getProperties()).toList()) {
+      if (entity.isMutable()
+          && (each.isInsertable() || each.isUpdatable())
+          && each.getValue() instanceof BasicValue value
+          && value.getColumn() instanceof Column column
+          && EncryptedAttributes.find(value) == null) {
+        Table table = hasOwnTable ? entity.getTable() : value.getTable();
+        if (table.isPhysicalTable()) {
+          List<Column> id = table.hasPrimaryKey() ? table.getPrimaryKey().getColumns() : List.of();
+          columns.add(
+              new PlainColumn(
+                  entity.getJpaEntityName() + "." + each.getName(),
+                  name(table),
+                  name(column),
+                  id.stream().map(this::name).toList()));
+        }
+      }
+    }
+    return columns;
   }
 
   /** The columns of tables and views. */
@@ -147,6 +177,10 @@ final class MappedTables {
         (row, position) ->
             type.convertToDomainValue(
                 type.getJdbcValueExtractor().extract(row, position, factory.getWrapperOptions())));
+  }
+
+  private String name(Table table) {
+    return factory.getSqlStringGenerationContext().format(table.getQualifiedTableName());
   }
 
   private String name(Column column) {

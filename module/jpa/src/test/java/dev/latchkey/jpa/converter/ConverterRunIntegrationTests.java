@@ -312,7 +312,7 @@ class ConverterRunIntegrationTests {
           assertThat(status(application).nextStep().toString())
               .containsSubsequence(
                   "No row needs Cbc",
-                  "first remove",
+                  "remove",
                   "payee.iban",
                   "remove the @Formerly that names the converter",
                   "Keep the old key");

@@ -176,8 +176,11 @@ class SeveralApplicationsIntegrationTests {
     Instance backoffice = build.start("backoffice", PROD);
     encryptRows();
     web.register(2, "bob");
+    // backoffice would refuse to write once it has seen the rows of web
+    build.database.sql("create table hidden as table customer; delete from customer").update();
     backoffice.register(3, "eve");
     backoffice.register(4711, "bob");
+    build.database.sql("insert into customer table hidden; drop table hidden").update();
     assertThatThrownBy(web::all).hasStackTraceContaining("another application writes this column");
     build.stop();
     for (String each : NAMES) {

@@ -338,12 +338,17 @@ public final class KeysetData implements DataReencryption.Keyset {
     return references.isEmpty();
   }
 
+  /** Reads the names of the data that any instance has registered. Empty if the store fails. */
+  public Optional<ReferenceNames.Names> storedNames() {
+    return registered.stored();
+  }
+
   /**
-   * Reads the stored names, and returns whether no instance has registered this data so far. If the
-   * store fails, that is unknown, and the result is false.
+   * Records whether the rows of a column need its former converter. Never throws because of the
+   * store: the next refresh tries again.
    */
-  public boolean isNew(String name) {
-    return registered.isNew(name);
+  public void noteConverter(String column, boolean isNeeded) {
+    registered.noteConverter(column, isNeeded);
   }
 
   /** Adds the names of data from the store that the keyset was moved out of. */

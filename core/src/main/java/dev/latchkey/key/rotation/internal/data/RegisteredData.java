@@ -56,6 +56,9 @@ final class RegisteredData {
   private final Clock clock;
   private final Map<String, Kind> asked = new ConcurrentHashMap<>();
 
+  /** The converters to record or to remove with the next write, by their names. */
+  private final Map<String, Boolean> converters = new ConcurrentHashMap<>();
+
   private volatile boolean complete;
   private volatile Names known = Names.NONE;
   private volatile @Nullable LatchkeyException failure;
@@ -96,13 +99,26 @@ final class RegisteredData {
     known = known.keeping(earlier);
   }
 
-  /** Returns whether the store proves that a name is not registered. Writes nothing. */
-  boolean isNew(String name) {
+  /** Reads the names, and writes nothing. Empty if the store fails. */
+  Optional<Names> stored() {
     try {
-      return !store.load(keyset).keeping(known).data().containsKey(name);
+      return Optional.of(store.load(keyset).keeping(known));
     } catch (RuntimeException ex) { // the exchange after startup reports it
       logger.debug("Keyset {}: the names of its data are unknown", keyset.name(), ex);
-      return false;
+      return Optional.empty();
+    }
+  }
+
+  /** Records whether the rows of a column need its former converter. */
+  void noteConverter(String column, boolean isNeeded) {
+    String name = ReferenceNames.converterOf(column);
+    if (complete && known.data().containsKey(name) == isNeeded) {
+      converters.remove(name); // takes no lock, so that a slow store holds up no count
+      return;
+    }
+    synchronized (this) {
+      converters.put(name, isNeeded);
+      exchange();
     }
   }
 
@@ -163,6 +179,7 @@ final class RegisteredData {
     }
     try {
       known = store.change(keyset, mustExist, this::withOwn);
+      converters.clear();
       failure = null;
     } catch (LatchkeyException ex) {
       failure = ex;
@@ -189,11 +206,23 @@ final class RegisteredData {
   private Names withOwn(Names stored) {
     Names all = stored.keeping(known);
     Map<String, Kind> own = new TreeMap<>();
+    Map<String, Kind> kinds = all.data();
     references
         .listed()
-        .forEach((name, source) -> own.put(name, kind(name, source, all.data().get(name))));
+        .forEach((name, source) -> own.put(name, kind(name, source, kinds.get(name))));
     databases.toRegister().forEach(name -> own.put(name, Kind.COUNTED));
+    for (Map.Entry<String, Boolean> each : converters.entrySet()) {
+      if (each.getValue()) {
+        own.put(each.getKey(), Kind.COUNTED);
+      } else {
+        all = without(each.getKey(), all);
+      }
+    }
     return all.registering(own);
+  }
+
+  private static Names without(String name, Names names) {
+    return names.data().containsKey(name) ? names.forgetting(name) : names;
   }
 
   private Kind kind(String name, ReferenceSource source, @Nullable Kind stored) {
@@ -207,6 +236,7 @@ final class RegisteredData {
     Map<String, Kind> missing = new TreeMap<>(known.data());
     missing.keySet().removeAll(references.listed().keySet());
     missing.entrySet().removeIf(Databases::isDatabase);
+    missing.keySet().removeIf(ReferenceNames::isConverter);
     return missing;
   }
 
@@ -286,7 +316,11 @@ final class RegisteredData {
                       Remedy.act(Text.of("There is nothing to forget: no data is missing here."))))
           .refusal(keyset);
     }
-    known = store.change(keyset, true, stored -> withOwn(stored).forgetting(name));
+    known =
+        store.change(
+            keyset,
+            true,
+            stored -> without(ReferenceNames.converterOf(name), withOwn(stored).forgetting(name)));
     logger.warn("Keyset {}: no longer counts {} (requested by {})", keyset.name(), name, by);
   }
 }

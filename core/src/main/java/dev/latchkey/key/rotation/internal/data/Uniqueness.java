@@ -255,7 +255,9 @@ final class Uniqueness {
         .findFirst()
         .map(
             it ->
-                it.act("Pause writes to the indexed columns, and re-encrypt.")
+                it.act(
+                        "Pause writes to the indexed columns%s, and re-encrypt.",
+                        isComplete ? " if they use Spring Data JDBC or plain SQL" : "")
                     .send(Request.reencrypt()));
   }
 

@@ -27,7 +27,8 @@
  * keysets that it covers, or for all keysets if it covers none. An instance that still has the data
  * refuses the action {@code forget}, and adds a name again that another instance has removed.
  * Running instances also store their names again after the store was restored, and the list moves
- * with its keyset to another store.
+ * with its keyset to another store. The list also notes the former converter of a column, for as
+ * long as rows need it.
  *
  * <p>An instance that was cut off, and finds that a key that it has used is no longer usable,
  * counts the data of that key ({@link StrandedData}). If the keyset has no data that can be

@@ -179,6 +179,11 @@ public record AttributeColumn(
         indexes.stream());
   }
 
+  /** Returns the name by which its keysets record the column. */
+  public String dataName(DataSource database) {
+    return reencryptions(database, List.of()).findFirst().orElseThrow().what();
+  }
+
   /** One of the columns of the index, without the rows that belong to other attributes. */
   private JdbcColumn<?> indexed(
       Function<Index, @Nullable String> column, DataSource database, List<AttributeColumn> others) {

@@ -228,7 +228,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds)
   }
 
   /** Selects the rows whose index in a column names another key than these. */
-  static Filter namingNoneOf(Set<Long> keys, String column) {
+  public static Filter namingNoneOf(Set<Long> keys, String column) {
     List<byte[]> bounds = new ArrayList<>(bounds(keys));
     bounds.add(0, prefix(0));
     bounds.add(prefix(1L << Integer.SIZE));

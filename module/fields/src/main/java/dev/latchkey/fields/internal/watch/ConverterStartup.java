@@ -3,7 +3,6 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.value.FormerCipher;
-import dev.latchkey.internal.Purpose;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.property.internal.ProcessPurpose.Trait;
 import java.util.LinkedHashMap;
@@ -66,11 +65,7 @@ final class ConverterStartup {
                   .formatted(converter, column.declared().attribute(), reason(ex)),
               "Supply the key and the settings that the converter needs. If no row needs the converter, remove %s, or whatever else sets this mode."
                   .formatted(RowProblems.modeProperty(column.declared().cipher())));
-      if (ProcessPurpose.in(environment) == Purpose.SERVICE
-          || ProcessPurpose.has(Trait.REWRITES_ROWS, environment)) {
-        throw failure;
-      }
-      logger.warn("{}. {}", failure.getMessage(), failure.action());
+      StartupChecks.failIfWriting(failure, environment);
       return false;
     }
   }

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.PlainColumn;
 import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.write.ColumnGuard;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
@@ -41,6 +43,7 @@ public final class EncryptedColumns {
   private final BeanFactory beans;
   private final Set<InDatabase> databases = new CopyOnWriteArraySet<>();
   private final List<Reencryption<?>> reencryptions = new ArrayList<>();
+  private final Map<DataSource, Set<PlainColumn>> plain = new ConcurrentHashMap<>();
   private boolean isCollected;
 
   /** Creates the entry for one adapter. It looks up no bean yet, so a post-processor can own it. */
@@ -51,6 +54,11 @@ public final class EncryptedColumns {
   /** Begins a group of columns that one data source leads to. */
   public InDatabase in(DataSource database) {
     return new InDatabase(database);
+  }
+
+  /** Adds columns that this release takes for plaintext, but that another may have encrypted. */
+  public void addPlain(DataSource database, List<PlainColumn> columns) {
+    plain.computeIfAbsent(database, _ -> ConcurrentHashMap.newKeySet()).addAll(columns);
   }
 
   /**
@@ -64,6 +72,9 @@ public final class EncryptedColumns {
     TenantRoutes tenants =
         beans.getBeanProvider(TenantRoutes.class).getIfAvailable(() -> database -> List.of());
     databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
+    MisreadColumns misread = MisreadColumns.read(beans, tenants);
+    plain.forEach((database, columns) -> columns.forEach(each -> misread.check(each, database)));
+    databases.forEach(each -> each.readable.forEach(it -> misread.check(it, each.database)));
     databases.forEach(each -> each.heldBack.forEach(KeySample::createKeysets));
     databases.forEach(InDatabase::checkDeployment);
     ConverterStartup.check(

@@ -58,10 +58,15 @@ record FirstDeployment(RotationService keysets, DataSource database) {
 
   /** Returns whether this application owns the keysets of a column, and none has recorded it. */
   private boolean isNew(AttributeColumn column) {
-    String name = column.reencryptions(database, List.of()).findFirst().orElseThrow().what();
+    String name = column.dataName(database);
     return column.declared().keysets().stream()
         .allMatch(
-            each -> keysets.owned(each.keyset()).filter(it -> it.data().isNew(name)).isPresent());
+            each ->
+                keysets
+                    .owned(each.keyset())
+                    .flatMap(it -> it.data().storedNames())
+                    .filter(it -> !it.data().containsKey(name))
+                    .isPresent());
   }
 
   /** No run can fill the indexes before the first start, so the keys move as in a pause. */

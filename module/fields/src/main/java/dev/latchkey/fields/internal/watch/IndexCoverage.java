@@ -150,6 +150,18 @@ final class IndexCoverage {
     return mayLack;
   }
 
+  /**
+   * Returns whether more encrypted rows than strays have no usable index. Sends no query, but may
+   * wait briefly for the first probe.
+   */
+  boolean lacksManyRows(Optional<String> tenant) {
+    if (!answered.contains(tenant)) {
+      probeOf(tenant).await(false);
+    }
+    return gapsOf(tenant).stream()
+        .anyMatch(gap -> gap.effect != Effect.MISSES_FEW || gap.rows.count() > SomeRows.NAMED);
+  }
+
   /** One query that may read the table costs less than a search before every write. */
   private void decide(Optional<String> tenant, Column<?> place) {
     boolean hasPlaintext =

@@ -16,6 +16,8 @@ import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
@@ -36,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,7 @@ public final class KnownRows
   private final FailedReads reads;
 
   private final Followers followers;
+  private final Supplier<RotationService> rotation;
 
   private final Clock clock;
 
@@ -78,15 +82,13 @@ public final class KnownRows
   /**
    * Creates the counter, initially without columns.
    *
-   * @param refresh reads a keyset from its store again, and returns whether it is confirmed as
-   *     current
    * @param interval the least time between two regular counts; zero to count only on request
    * @param soonest the same while something is wrong
    */
   KnownRows(
       ColumnCiphers ciphers,
       Followers followers,
-      Predicate<String> refresh,
+      Supplier<RotationService> rotation,
       TableProblems tables,
       Duration interval,
       Duration soonest,
@@ -94,6 +96,9 @@ public final class KnownRows
     this.registry = ciphers.keysets();
     this.reads = ciphers.failedReads();
     this.followers = followers;
+    this.rotation = rotation;
+    Predicate<String> refresh =
+        keyset -> rotation.get().find(keyset).filter(Rotator::confirmKeys).isPresent();
     this.clock = clock;
     this.pairing =
         new IndexPair.Setting(
@@ -108,8 +113,10 @@ public final class KnownRows
   public Optional<OnePassCount> add(RegisteredColumn column) {
     WatchedColumn count;
     switch (column.reencryptor()) {
-      case StoredValues values when values.isOfWrittenKeyset() ->
-          count = WatchedColumn.ofValues(column, values.cipher(), registry, clock);
+      case StoredValues values when values.isOfWrittenKeyset() -> {
+        count = WatchedColumn.ofValues(column, values.cipher(), registry, clock);
+        count.afterReporting(() -> noteConverter(column));
+      }
       case IndexReencryptor _ when column.direct().sql().isComputed() -> {
         IndexCoverage coverage =
             new IndexCoverage(
@@ -134,6 +141,19 @@ public final class KnownRows
     }
     follow();
     return Optional.of(count);
+  }
+
+  /** Keeps the record of {@link MisreadColumns} current. Two databases can share a name. */
+  private void noteConverter(RegisteredColumn column) {
+    List<WatchedColumn> named =
+        columns.stream().filter(each -> each.column().data().equals(column.data())).toList();
+    boolean isNeeded = named.stream().anyMatch(WatchedColumn::needsConverter);
+    if (isNeeded || named.stream().allMatch(WatchedColumn::hasOnlyCiphertexts)) {
+      rotation
+          .get()
+          .owned(column.keyset())
+          .ifPresent(owner -> owner.data().noteConverter(column.data(), isNeeded));
+    }
   }
 
   /**
@@ -223,6 +243,14 @@ public final class KnownRows
   /** Returns whether plaintext rows may lack an index. May wait briefly for the first probe. */
   boolean mayLackPlaintextRows(IndexCoverage.Index index, @Nullable String tenant) {
     return coverageOf(index).mayLackPlaintextRows(Optional.ofNullable(tenant));
+  }
+
+  /** Returns whether encrypted rows lack a usable index. May wait briefly for the first probe. */
+  boolean lacksManyRows(IndexCoverage.Index index, @Nullable String tenant) {
+    return coverageOf(index).lacksManyRows(Optional.ofNullable(tenant))
+        || pairs.keySet().stream()
+            .filter(pair -> haveSameSource(pair.next().direct(), index.direct()))
+            .anyMatch(pair -> pair.guard() == ColumnPair.Guard.UNKNOWN_KEYS);
   }
 
   /** Returns the route to the rows of each declared tenant; without tenants, to all rows. */

@@ -99,10 +99,9 @@ final class RolloutStatus {
           Request.count());
     }
     if (converter != null && cipher.acceptsPlaintext()) {
-      // without the converter, a mode that is left over would read or write plaintext
       return new Next(
           Text.of(
-              "No row needs %s. When no instance runs in the mode write, first remove `%s`, or whatever else sets this mode. Afterwards, remove the @Formerly that names the converter. Keep the old key as long as older dumps exist. Then rewrite the table with the statements that `latchkey encrypt-column` prints.",
+              "No row needs %s. When no instance runs in the mode write, remove `%s`, or whatever else sets this mode, and remove the @Formerly that names the converter. Keep the old key as long as older dumps exist. Then rewrite the table with the statements that `latchkey encrypt-column` prints.",
               converter.name(), RowProblems.modeProperty(cipher)),
           null);
     }

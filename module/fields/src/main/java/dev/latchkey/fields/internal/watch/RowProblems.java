@@ -258,7 +258,7 @@ final class RowProblems {
               "at least %s have a current key in neither column, so a unique index accepts their values again",
               found.rows().among(what))
           .act(
-              "Pause writes to it until the re-encryption, which starts automatically, is complete and no row has failed.");
+              "Pause writes to it with Spring Data JDBC or plain SQL until the re-encryption, which starts automatically, is complete and no row has failed.");
     }
     return INDEX_KEY_UNKNOWN
         .of(

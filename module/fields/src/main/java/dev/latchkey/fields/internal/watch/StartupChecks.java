@@ -15,6 +15,8 @@ import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.schema.TableJudge;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.internal.Purpose;
+import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.sql.internal.ddl.Script;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Compares encrypted columns with their database at startup. Startup fails only if every write
@@ -152,6 +155,15 @@ public final class StartupChecks {
         columns,
         database,
         (column, connection) -> RowSample.check(column, Pass.RANGE, hasTenants, connection));
+  }
+
+  /** Throws a refusal, or only logs it in an action that writes no row, such as a backup. */
+  static void failIfWriting(LatchkeyException refusal, ConfigurableEnvironment environment) {
+    if (ProcessPurpose.in(environment) == Purpose.SERVICE
+        || ProcessPurpose.has(ProcessPurpose.Trait.REWRITES_ROWS, environment)) {
+      throw refusal;
+    }
+    logger.warn("{}. {}", refusal.getMessage(), refusal.action());
   }
 
   private static <C> void each(List<C> columns, DataSource database, CheckLoop.Check<C> check) {

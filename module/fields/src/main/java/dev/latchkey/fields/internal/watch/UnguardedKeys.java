@@ -54,7 +54,9 @@ final class UnguardedKeys implements IndexedTable {
     TableProblems tables = rows.get().tables();
     UniqueKeys keys = tables.keysOf(table, tenant);
     if (keys == null
-        && columns().stream().anyMatch(it -> hasPlaintext(it, tenant) || hasOtherIndexes(it))) {
+        && columns().stream()
+            .anyMatch(
+                it -> hasPlaintext(it, tenant) || hasOtherIndexes(it) || hasGaps(it, tenant))) {
       keys = tables.awaitKeysOf(table, tenant, () -> routesTo(tenant));
     }
     List<UnguardedKey> unguarded = new ArrayList<>();
@@ -62,10 +64,13 @@ final class UnguardedKeys implements IndexedTable {
       if (each.rule().isDecidable() && !guardsPlaintext(each)) {
         List<AttributeColumn> withPlaintext =
             each.columns().stream().filter(it -> hasPlaintext(it, tenant)).toList();
+        List<AttributeColumn> withGaps =
+            each.columns().stream().filter(it -> hasGaps(it, tenant)).toList();
         if (!withPlaintext.isEmpty()
+            || !withGaps.isEmpty()
             || !each.rule().hasMoved()
             || each.columns().stream().anyMatch(this::hasOtherIndexes)) {
-          unguarded.add(new UnguardedKey(each, withPlaintext));
+          unguarded.add(new UnguardedKey(each, withPlaintext, withGaps));
         }
       }
     }
@@ -88,6 +93,10 @@ final class UnguardedKeys implements IndexedTable {
   private boolean hasPlaintext(AttributeColumn column, @Nullable String tenant) {
     return column.declared().cipher().acceptsPlaintext()
         && rows.get().mayLackPlaintextRows(indexes.apply(column), tenant);
+  }
+
+  private boolean hasGaps(AttributeColumn column, @Nullable String tenant) {
+    return rows.get().lacksManyRows(indexes.apply(column), tenant);
   }
 
   private boolean hasOtherIndexes(AttributeColumn column) {

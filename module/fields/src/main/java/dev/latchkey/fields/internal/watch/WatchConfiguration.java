@@ -7,7 +7,6 @@ import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -15,6 +14,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The beans that check tables, rows and writes, with or without a mapping framework. */
 @Configuration(proxyBeanMethods = false)
@@ -39,7 +39,7 @@ class WatchConfiguration {
     return new KnownRows(
         ciphers,
         followers,
-        keyset -> rotation.getObject().find(keyset).filter(Rotator::confirmKeys).isPresent(),
+        SingletonSupplier.of(rotation::getObject),
         tables,
         properties.countInterval(),
         refresh.interval(),

@@ -47,6 +47,7 @@ final class WatchedColumn implements OnePassCount {
 
   private int failures;
   private volatile LongConsumer keyListener = key -> {};
+  private volatile Runnable resultListener = () -> {};
 
   private WatchedColumn(
       RegisteredColumn column,
@@ -82,6 +83,11 @@ final class WatchedColumn implements OnePassCount {
   /** Sets what receives each key that a pass meets, before the result of the pass is known. */
   void beforeReporting(LongConsumer listener) {
     keyListener = listener;
+  }
+
+  /** Sets what runs after each step of a pass. */
+  void afterReporting(Runnable listener) {
+    resultListener = listener;
   }
 
   /** Whether this count is for the next column of an index, which no search reads. */
@@ -135,6 +141,20 @@ final class WatchedColumn implements OnePassCount {
         || (coverage != null
             && !coverage.tenantsWith(SearchRule.Effect.REFUSED_FOR_PLAINTEXT).isEmpty())
         || (cipher != null && !cipher.acceptsPlaintext() && tally.plaintext().exist());
+  }
+
+  /** Returns whether a former converter writes the column, or a count has found its text. */
+  boolean needsConverter() {
+    Pass.Result last = known;
+    return cipher != null
+        && cipher.former() != null
+        && (cipher.writesPlaintext() || (last != null && last.tally().plaintext().exist()));
+  }
+
+  /** Returns whether a count of all rows has found only Latchkey's ciphertexts. */
+  boolean hasOnlyCiphertexts() {
+    Pass.Result last = known;
+    return last != null && last.isComplete() && !last.tally().plaintext().exist();
   }
 
   /** Returns whether the last count suggests that rows have another index than a write stores. */
@@ -198,6 +218,7 @@ final class WatchedColumn implements OnePassCount {
       }
     }
     accept(pass);
+    resultListener.run();
   }
 
   private synchronized boolean isCurrent(Pass pass) {

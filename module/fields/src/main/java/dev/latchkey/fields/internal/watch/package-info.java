@@ -26,6 +26,10 @@
  * cannot be read or lack their blind index, or if their indexes were computed with a key that the
  * index keyset does not have. In the last case, the status asks for {@code reencrypt}.
  *
+ * <p>{@link MisreadColumns} compares the mapping with the columns and former converters that the
+ * keysets have recorded. Where they differ, it searches the column in the same way as {@link
+ * ForeignRows}. A count that finds only Latchkey's ciphertexts removes the record of a converter.
+ *
  * <h2>The count in the background</h2>
  *
  * <p>A pass continues in each {@code count-interval}, or in each refresh interval while a fault is

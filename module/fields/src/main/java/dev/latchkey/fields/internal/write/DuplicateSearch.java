@@ -2,10 +2,16 @@ package dev.latchkey.fields.internal.write;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.UniqueRule;
+import dev.latchkey.internal.problem.MissingKeys;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.Questions;
@@ -18,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -65,9 +72,15 @@ public final class DuplicateSearch {
    * or that the database refuses, finds nothing.
    *
    * @param hasPlaintext whether a column has plaintext rows without an index
+   * @param withGaps the columns whose rows may have the index of an unusable key
+   * @throws LatchkeyException if such a row could be the duplicate
    * @throws SQLException if the connection or the transaction has failed
    */
-  boolean finds(PendingRow row, Predicate<AttributeColumn> hasPlaintext, Connection connection)
+  boolean finds(
+      PendingRow row,
+      Predicate<AttributeColumn> hasPlaintext,
+      List<AttributeColumn> withGaps,
+      Connection connection)
       throws SQLException {
     if (!row.changes(this::dependsOn)) {
       return false;
@@ -80,7 +93,58 @@ public final class DuplicateSearch {
       }
       values.add(SoughtValue.of(each, value.get(), hasPlaintext.test(each)));
     }
-    return ask(() -> search(values, row, connection), connection).orElse(false);
+    if (ask(() -> search(values, row, connection), connection).orElse(false)) {
+      return true;
+    }
+    for (AttributeColumn each : withGaps) {
+      if (ask(() -> hasUnusableIndex(each, row, connection), connection).orElse(false)) {
+        throw unusableIndexes(each);
+      }
+    }
+    return false;
+  }
+
+  /** Asks on the writer's connection, which shows the rows of its own tenant as they are now. */
+  private boolean hasUnusableIndex(AttributeColumn column, PendingRow row, Connection connection)
+      throws SQLException {
+    AttributeColumn.Index index = requireNonNull(column.index());
+    KeysetSnapshot keyset =
+        column.declared().keysets().getFirst().registry().snapshot(index.index().keyset());
+    Set<Long> usable =
+        keyset.metadata().keys().stream()
+            .map(KeyMetadata::id)
+            .filter(keyset::isEnabled)
+            .collect(toSet());
+    List<Term> conditions = new ArrayList<>(others.conditions(row, connection));
+    conditions.add(Term.of(IndexProbe.namingNoneOf(usable, index.name())));
+    conditions.add(Term.of(column.name() + " is not null"));
+    Term select =
+        Term.format(
+            "select 1 from %s where %s %s",
+            Term.of(column.table()),
+            Term.join(" and ", conditions),
+            Term.of(Dialects.of(connection).limitUnordered(1)));
+    try (PreparedStatement query = connection.prepareStatement(select.sql())) {
+      select.bind(query);
+      try (ResultSet other = query.executeQuery()) {
+        return other.next();
+      }
+    }
+  }
+
+  private static LatchkeyException unusableIndexes(AttributeColumn column) {
+    AttributeColumn.Index index = requireNonNull(column.index());
+    return new LatchkeyException(
+        "%s cannot be saved: rows of %s are indexed with a key that keyset %s lacks or has disabled"
+            .formatted(column.declared().attribute(), column, index.index().keyset()),
+        """
+        The unique constraint cannot compare those rows with a new value, and would accept a \
+        duplicate. %s. Otherwise, get the key back, or compute the indexes again:
+
+            java -jar app.jar --latchkey.action=reencrypt --latchkey.keyset=%s
+
+        If the values of those rows are lost for good, set their %s to null."""
+            .formatted(MissingKeys.OTHER_APPLICATION, index.index().keyset(), index.name()));
   }
 
   /**
@@ -91,11 +155,12 @@ public final class DuplicateSearch {
       Object value,
       AttributeColumn column,
       Predicate<AttributeColumn> hasPlaintext,
+      List<AttributeColumn> withGaps,
       Connection connection)
       throws SQLException {
     for (PendingRow each :
         ask(() -> StoredRow.with(value, column, connection), connection).orElse(List.of())) {
-      if (finds(each, hasPlaintext, connection)) {
+      if (finds(each, hasPlaintext, withGaps, connection)) {
         return true;
       }
     }

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.write;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,6 +19,14 @@ public record Term(String sql, List<Parameter> parameters) {
 
   public static Term of(String sql, Parameter... parameters) {
     return new Term(sql, List.of(parameters));
+  }
+
+  static Term of(Filter filter) {
+    return new Term(
+        String.join(" and ", filter.conditions()),
+        filter.parameters().stream()
+            .<Parameter>map(each -> (query, position) -> query.setObject(position, each))
+            .toList());
   }
 
   /** Puts terms into a template, one for each {@code %s}. */

@@ -10,19 +10,21 @@ import java.util.List;
  * duplicate itself. An {@link SQLException} means that the connection or transaction has failed.
  *
  * @param withPlaintext those of its columns that may have plaintext rows without an index
+ * @param withGaps those of its columns whose encrypted rows may have the index of an unusable key
  */
-public record UnguardedKey(DuplicateSearch search, List<AttributeColumn> withPlaintext) {
+public record UnguardedKey(
+    DuplicateSearch search, List<AttributeColumn> withPlaintext, List<AttributeColumn> withGaps) {
 
   /** Returns whether the key would reject a pending row, if every row had its current index. */
   public boolean rejects(PendingRow row, Connection connection) throws SQLException {
-    return search.finds(row, withPlaintext::contains, connection);
+    return search.finds(row, withPlaintext::contains, withGaps, connection);
   }
 
   /** Returns the same for the rows to which a bulk statement has written a value. */
   public boolean rejectsWritten(Object value, AttributeColumn column, Connection connection)
       throws SQLException {
     return search.columns().equals(List.of(column))
-        && search.findsWritten(value, column, withPlaintext::contains, connection);
+        && search.findsWritten(value, column, withPlaintext::contains, withGaps, connection);
   }
 
   public String name() {

@@ -17,7 +17,8 @@
  *
  * <p>While some rows lack their current blind index, a unique key on that index is an {@link
  * UnguardedKey}. A write that sets or changes one of its columns first looks for the row that the
- * key would have found ({@link DuplicateSearch}). A bulk statement is checked before the commit.
+ * key would have found ({@link DuplicateSearch}). A bulk statement is checked before the commit. No
+ * search finds a row with the index of an unusable key, so such rows refuse the write.
  *
  * <p>If an attribute is bound to an ID of type {@code String}, each update first reads the ID from
  * the row, because the stored ID may differ from the entity's ID in case or padding.
