@@ -6,24 +6,15 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import dev.latchkey.LatchkeyException;
-import dev.latchkey.env.internal.text.SecretMask;
 import dev.latchkey.env.internal.text.SecretTexts;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
-import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Masks secrets in the warnings, errors and stack traces that other code passes to Logback. */
+/** Masks secrets in the lines and stack traces that other code passes to Logback. */
 final class LogbackMask extends TurboFilter {
-
-  /** Latchkey's own texts quote no secret, and their commands have to stay whole. */
-  private static final String OWN_LOGGERS = LatchkeyException.class.getPackageName() + ".";
-
-  /** Spring Boot's report has been masked, or is one of Latchkey's own texts. */
-  private static final String REPORTS = "org.springframework.boot.diagnostics.";
 
   private final SecretTexts secrets;
 
@@ -52,20 +43,20 @@ final class LogbackMask extends TurboFilter {
       Object @Nullable [] arguments,
       @Nullable Throwable thrown) {
     Throwable failure = thrown != null ? thrown : MessageFormatter.getThrowableCandidate(arguments);
-    if ((failure == null && (format == null || !level.isGreaterOrEqual(Level.WARN)))
+    if ((failure == null && format == null)
         || !level.isGreaterOrEqual(logger.getEffectiveLevel())
-        || logger.getName().startsWith(OWN_LOGGERS)
-        || logger.getName().startsWith(REPORTS)) {
+        || !MaskedLine.covers(logger.getName())) {
       return FilterReply.NEUTRAL;
     }
-    SecretMask mask = secrets.mask();
-    FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
-    String message = mask.apply(String.valueOf(line.getMessage()));
-    Throwable masked = failure != null ? MaskedException.of(failure, mask) : null;
-    if (mask.found().isEmpty()) {
+    String message = String.valueOf(MessageFormatter.arrayFormat(format, arguments).getMessage());
+    MaskedLine line =
+        MaskedLine.of(message, failure, level.isGreaterOrEqual(Level.WARN), secrets.mask())
+            .orElse(null);
+    if (line == null) {
       return FilterReply.NEUTRAL;
     }
-    LoggingEvent copy = new LoggingEvent(Logger.FQCN, logger, level, message, masked, null);
+    LoggingEvent copy =
+        new LoggingEvent(Logger.FQCN, logger, level, line.message(), line.failure(), null);
     Optional.ofNullable(marker).ifPresent(copy::addMarker);
     logger.callAppenders(copy);
     return FilterReply.DENY;

@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** What is logged, besides the report, while a bean fails with a looked-up URL. */
+/** What is logged, besides the report, while a bean gets a looked-up URL. */
 @ExtendWith(OutputCaptureExtension.class)
 class FailedStartupLogTests {
 
@@ -68,6 +68,26 @@ class FailedStartupLogTests {
         .contains("Attempt 2 failed", "java.lang.Error: At ******")
         .containsPattern("Nothing secret\\s+java.lang.IllegalStateException: whole")
         .doesNotContain("c4nary", "Not enabled");
+  }
+
+  @Test
+  void masksLinesBelowWarnOnlyDuringStartup(CapturedOutput output) {
+    application(
+            url -> {
+              library.info("Connecting to {}", url);
+              library.info("Connected as {}", url.replace("/orders", ":5672"));
+              library.info("Host 'broker' has orders");
+            })
+        .run()
+        .close();
+
+    assertThat(output)
+        .containsOnlyOnce("Connecting to ******")
+        .contains("Connected as amqp://shop:******@broker:5672", "Host 'broker' has orders")
+        .doesNotContain("c4nary");
+
+    library.info("Later: {}", URL);
+    assertThat(output).contains("Later: " + URL);
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +26,12 @@ public final class SecretMask {
   private static final Pattern CONSTANT =
       Pattern.compile("'(?:[^']|'')*+'|\"(?:[^\"]|\"\")*+\"|\\d{6,}");
 
+  /** The password of a URL, after a username or as a parameter. */
+  private static final Pattern PASSWORD =
+      Pattern.compile(
+          "(?i)(?://[^\\s/:]*+:|jdbc:oracle:\\w++:[^\\s/@]++/)([^\\s/]+)(?=@)"
+              + "|(?:password|pwd)\\d?=\\{?((?<=\\{)[^}]++|[^\\s&;]++)");
+
   private static final int SHORTEST_UNQUOTED = 4;
   private static final int SHORTEST_PART = 6;
   private static final int SHORTEST_WITHIN_WORD = 8;
@@ -37,17 +44,68 @@ public final class SecretMask {
     this.secrets = secrets;
   }
 
+  /** Masks every secret and its parts, in the message of a failure or a warning. */
   public String apply(String message) {
+    List<Integer> passwords = passwordsIn(message);
+    return mask(
+        message,
+        secret -> {
+          BitSet positions = parts(secret, message);
+          positions.or(wholes(secret, message, passwords));
+          return positions;
+        });
+  }
+
+  /**
+   * Masks only long secrets as a whole, and the passwords of URLs. This is for the lines of a
+   * healthy startup, in which a secret's host or username is an ordinary word.
+   */
+  public String applyNarrowly(String message) {
+    List<Integer> passwords = passwordsIn(message);
+    return mask(message, secret -> wholes(secret, message, passwords));
+  }
+
+  private static BitSet parts(String secret, String message) {
+    BitSet positions = new BitSet();
+    // Spring Boot reports the raw value of an imported property, which is quoted.
+    for (String form : List.of(secret, Placeholders.quote(secret))) {
+      positions.or(runs(form, message));
+      pieces(form, message)
+          .flatMap(piece -> piece.matcher(message).results())
+          .forEach(match -> positions.set(match.start(), match.end()));
+    }
+    return positions;
+  }
+
+  /**
+   * @param passwords where the passwords of URLs begin in the message
+   */
+  private static BitSet wholes(String secret, String message, List<Integer> passwords) {
+    Stream<String> inUrl =
+        PASSWORD.matcher(secret).results().map(it -> secret.substring(start(it), it.end()));
+    BitSet positions = new BitSet();
+    for (String text : Stream.concat(Stream.of(secret), inUrl).toList()) {
+      for (int at = message.indexOf(text); at >= 0; at = message.indexOf(text, at + 1)) {
+        if (text.length() >= RUN || passwords.contains(at)) {
+          positions.set(at, at + text.length());
+        }
+      }
+    }
+    return positions;
+  }
+
+  private static List<Integer> passwordsIn(String message) {
+    return PASSWORD.matcher(message).results().map(SecretMask::start).toList();
+  }
+
+  private static int start(MatchResult password) {
+    return Math.max(password.start(1), password.start(2));
+  }
+
+  private String mask(String message, Function<String, BitSet> search) {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
-      BitSet positions = new BitSet();
-      // Spring Boot reports the raw value of an imported property, which is quoted.
-      for (String form : List.of(secret, Placeholders.quote(secret))) {
-        positions.or(runs(form, message));
-        pieces(form, message)
-            .flatMap(piece -> piece.matcher(message).results())
-            .forEach(match -> positions.set(match.start(), match.end()));
-      }
+      BitSet positions = search.apply(secret);
       if (!positions.isEmpty()) {
         found.add(secret);
         hidden.or(positions);
