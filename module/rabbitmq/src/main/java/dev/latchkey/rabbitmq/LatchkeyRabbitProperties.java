@@ -16,13 +16,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param passwordField Field of the secret that holds the password.
  * @param drain How long work in progress on a connection, such as a transaction, may continue after
  *     the credentials rotate. At most about a quarter of the credentials' maximum lifetime.
+ * @param acceptQueueGaps Whether anonymous, exclusive and auto-delete queues may lose messages when
+ *     the user changes. If not, such a queue fails startup with leased users.
  */
 @ConfigurationProperties("latchkey.rabbitmq")
 record LatchkeyRabbitProperties(
     @Nullable String secret,
     @DefaultValue("username") String usernameField,
     @DefaultValue("password") String passwordField,
-    @DefaultValue("30s") Duration drain) {
+    @DefaultValue("30s") Duration drain,
+    @DefaultValue("false") boolean acceptQueueGaps) {
 
   LatchkeyRabbitProperties {
     Durations.requireNotNegative("latchkey.rabbitmq.drain", drain);

@@ -3,6 +3,7 @@ package dev.latchkey.rabbitmq;
 import dev.latchkey.client.ConditionalOnSecret;
 import dev.latchkey.client.SecretClients;
 import dev.latchkey.internal.DaemonThreads;
+import java.time.Clock;
 import java.util.stream.Stream;
 import org.springframework.amqp.core.MessageListenerContainer;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
@@ -98,6 +99,18 @@ public final class RabbitSecretAutoConfiguration {
                             containers(beans)),
                     DaemonThreads.executor("latchkey-rabbitmq", MOVERS)))
         .orElse(factory);
+  }
+
+  @Bean
+  @ConditionalOnBean(name = TWIN)
+  QueueGaps latchkeyRabbitQueueGaps(
+      LatchkeyRabbitProperties properties,
+      @Qualifier("latchkeyRabbitConnectionFactory") ConnectionFactory factory) {
+    return new QueueGaps(
+        !properties.acceptQueueGaps() && factory instanceof RotatingConnectionFactory rotating
+            ? rotating
+            : null,
+        Clock.systemUTC());
   }
 
   /** Only those that exist: a lookup would create those that are not needed yet. */

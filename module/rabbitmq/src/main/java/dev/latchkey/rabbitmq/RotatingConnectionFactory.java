@@ -6,18 +6,24 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.amqp.AmqpAuthenticationException;
 import org.springframework.amqp.AmqpConnectException;
+import org.springframework.amqp.core.Declarables;
 import org.springframework.amqp.core.MessageListenerContainer;
+import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.connection.AbstractRoutingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.Connection;
@@ -29,10 +35,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Connections to RabbitMQ whose credentials rotate. Two connection factories take turns: work that
- * begins after a rotation uses a connection with the new credentials; work in progress continues
- * where it is, for as long as the drain. Listeners finish the messages that they hold and continue
- * with the new credentials.
+ * Connections to RabbitMQ whose credentials rotate. While the user stays the same, they stay open.
+ * Otherwise, two connection factories take turns: work that begins after a rotation uses a
+ * connection of the new user; work in progress continues where it is, for as long as the drain.
+ * Listeners finish the messages that they hold and continue with the new user.
  *
  * <p>If the broker rejects a login, Latchkey reads the secret again and retries. If the newest
  * credentials are rejected too, that is reported as a broker that cannot be reached, so that
@@ -53,9 +59,11 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   private final Duration drain;
   private final Supplier<Stream<MessageListenerContainer>> listeners;
   private final ScheduledExecutorService executor;
+  private final AtomicReference<String> user;
+  private volatile Consumer<List<Queue>> onGap = queues -> {};
   private volatile CachingConnectionFactory current;
   private volatile boolean closed;
-  private @Nullable ApplicationContext context;
+  private volatile @Nullable ApplicationContext context;
   private CachingConnectionFactory resting;
   private @Nullable Future<?> draining;
 
@@ -80,12 +88,18 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
     this.drain = drain;
     this.listeners = listeners;
     this.executor = executor;
+    this.user = new AtomicReference<>(credentials.current().username());
     setTargetConnectionFactories(Map.of(first, first, second, second));
     Stream.of(first, second)
         .flatMap(each -> Stream.ofNullable(each.getPublisherConnectionFactory()))
         .forEach(each -> each.addConnectionListener(new PublisherLogins(credentials)));
     secret.extendOverlap(drain.plus(drain.dividedBy(PARTS - 1)));
-    secret.onRotation(version -> execute(this::rotated));
+    credentials.onRotation(
+        next -> {
+          if (!user.getAndSet(next.username()).equals(next.username())) {
+            execute(this::changeUser);
+          }
+        });
   }
 
   @Override
@@ -103,12 +117,55 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
     }
   }
 
-  private void rotated() {
-    takeTurns();
+  private void changeUser() {
+    List<Queue> lost = queuesOfConnection();
+    // Until its connection closes, such a queue fails the declarations of the next connection.
+    boolean staysLocked = lost.stream().anyMatch(each -> !each.isAutoDelete());
+    takeTurns(staysLocked ? Duration.ZERO : drain());
     mine().forEach(each -> execute(() -> move(each)));
+    if (!lost.isEmpty()) {
+      logger.warn(
+          "Secret {}: the user has changed, so these queues lose messages until they are declared again: {}",
+          secret.name(),
+          QueueGaps.names(lost));
+      onGap.accept(lost);
+    }
   }
 
-  private synchronized void takeTurns() {
+  /** Returns the queues that the broker deletes if the connection or the listeners are replaced. */
+  List<Queue> queuesOfConnection() {
+    ApplicationContext beans = context;
+    if (beans == null) {
+      return List.of();
+    }
+    Set<String> heard = queueNames(containers());
+    Set<String> heardHere = queueNames(mine());
+    return Stream.concat(
+            beans.getBeansOfType(Queue.class, false, false).values().stream(),
+            beans.getBeansOfType(Declarables.class, false, false).values().stream()
+                .flatMap(each -> each.getDeclarablesByType(Queue.class).stream()))
+        .filter(
+            each ->
+                heardHere.contains(each.getActualName())
+                    ? each.isExclusive() || each.isAutoDelete()
+                    : each.isExclusive() && !heard.contains(each.getActualName()))
+        .toList();
+  }
+
+  private static Set<String> queueNames(Stream<AbstractMessageListenerContainer> listeners) {
+    return listeners.flatMap(each -> Stream.of(each.getQueueNames())).collect(Collectors.toSet());
+  }
+
+  RotatingSecret secret() {
+    return secret;
+  }
+
+  /** Sets the listener for the queues that a change of the user has deleted. */
+  void onGap(Consumer<List<Queue>> listener) {
+    onGap = listener;
+  }
+
+  private synchronized void takeTurns(Duration drain) {
     if (draining != null) {
       draining.cancel(false);
     }
@@ -116,7 +173,7 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
     CachingConnectionFactory before = current;
     current = resting;
     resting = before;
-    draining = schedule(() -> letGo(before), drain());
+    draining = schedule(() -> letGo(before), drain);
   }
 
   private Duration drain() {
@@ -135,11 +192,14 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   }
 
   private Stream<AbstractMessageListenerContainer> mine() {
+    return containers().filter(each -> each.getConnectionFactory() == this);
+  }
+
+  private Stream<AbstractMessageListenerContainer> containers() {
     return listeners
         .get()
         .filter(AbstractMessageListenerContainer.class::isInstance)
-        .map(AbstractMessageListenerContainer.class::cast)
-        .filter(each -> each.getConnectionFactory() == this);
+        .map(AbstractMessageListenerContainer.class::cast);
   }
 
   /** Stopping waits for the messages that the listener holds. */

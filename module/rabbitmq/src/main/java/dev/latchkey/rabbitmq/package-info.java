@@ -5,7 +5,9 @@
  * login is repeated with the new credentials, before the failure reaches the application.
  *
  * <p>RabbitMQ does not let a connection change its user, and closes the connections of a deleted
- * user. Latchkey therefore alternates between two connection factories.
+ * user. Latchkey therefore alternates between two connection factories. A new password of the same
+ * user needs no new connection. {@link dev.latchkey.rabbitmq.QueueGaps} guards the queues that
+ * cannot move with their listeners.
  */
 @NullMarked
 package dev.latchkey.rabbitmq;

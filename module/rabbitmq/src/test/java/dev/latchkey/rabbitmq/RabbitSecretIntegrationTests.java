@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.AmqpConnectException;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.rabbit.annotation.Exchange;
+import org.springframework.amqp.rabbit.annotation.QueueBinding;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.Connection;
@@ -139,15 +141,7 @@ final class RabbitSecretIntegrationTests {
   @Tag("thorough") // waits for leases to expire
   void handlesEveryMessageOnceWhenConnectionsMoveToTheNextLease() throws Exception {
     try (ConfigurableApplicationContext application =
-        application(
-            List.of(
-                "latchkey.store.type=vault",
-                "latchkey.vault.uri=" + vault.uri(),
-                "latchkey.vault.token=" + vault.rootToken(),
-                "latchkey.secrets.broker.reference=vault@" + role(Duration.ofSeconds(6)),
-                "spring.application.name=shop"),
-            Vault.class,
-            Shop.class)) {
+        application(leased(Duration.ofSeconds(6)), Vault.class, Shop.class)) {
       Orders orders = application.getBean(Orders.class);
       RotatingSecret secret = application.getBean(RotatingSecrets.class).get("broker");
       Set<String> users = new HashSet<>();
@@ -165,6 +159,84 @@ final class RabbitSecretIntegrationTests {
 
       assertHandled(orders, publisher);
     }
+  }
+
+  @Test
+  void losesNoMessageOfAnAnonymousQueueWhenOnlyThePasswordChanges(CapturedOutput output) {
+    try (ConfigurableApplicationContext application =
+        application(List.of(), Application.class, News.class)) {
+      RabbitTemplate template = application.getBean(RabbitTemplate.class);
+      News news = application.getBean(News.class);
+      Connection before = application.getBean(ConnectionFactory.class).createConnection();
+      server.makeUser("user1", PASSWORD + "changed");
+
+      for (int i = 0; i < 200; i++) {
+        template.convertAndSend(News.EXCHANGE, "", "number " + i);
+        if (i == 100) {
+          rotate(application, "user1", PASSWORD + "changed");
+        }
+      }
+
+      await().until(() -> news.received.size() == 200);
+      assertThat(application.getBean(ConnectionFactory.class).createConnection()).isSameAs(before);
+      assertThat(application.getBean(QueueGaps.class).problems()).isEmpty();
+    }
+    assertThat(output).doesNotContain("lose messages");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "false"})
+  void reportsTheGapAndListensAgainWhenTheUserChanges(String autoDelete, CapturedOutput output) {
+    try (ConfigurableApplicationContext application =
+        application(
+            List.of("latchkey.rabbitmq.drain=5m", "news.auto-delete=" + autoDelete),
+            Application.class,
+            News.class)) {
+      RabbitTemplate template = application.getBean(RabbitTemplate.class);
+      server.makeUser("user2", PASSWORD + 2);
+
+      rotate(application, "user2", PASSWORD + 2);
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(application.getBean(QueueGaps.class).problems())
+                      .singleElement()
+                      .asString()
+                      .contains("queue-gap", "spring.gen-"));
+      await().until(() -> server.connectedUsers().contains("user2"));
+      await()
+          .ignoreExceptions()
+          .until(
+              () -> {
+                template.convertAndSend(News.EXCHANGE, "", "after");
+                return application.getBean(News.class).received.contains("after");
+              });
+    }
+    assertThat(output).containsOnlyOnce("the user has changed, so these queues lose messages");
+  }
+
+  @Test
+  void refusesAnAnonymousQueueWithLeasedUsersUnlessItsGapsAreAccepted() {
+    List<String> properties = new ArrayList<>(leased(Duration.ofHours(1)));
+
+    assertThatThrownBy(() -> application(properties, Vault.class, News.class))
+        .rootCause()
+        .hasMessageContaining("latchkey.rabbitmq.secret=broker leases its users")
+        .hasMessageContaining("spring.gen-");
+
+    application(properties, Vault.class, Shop.class).close();
+    properties.add("latchkey.rabbitmq.accept-queue-gaps=true");
+    application(properties, Vault.class, News.class).close();
+  }
+
+  private static List<String> leased(Duration ttl) {
+    return List.of(
+        "latchkey.store.type=vault",
+        "latchkey.vault.uri=" + vault.uri(),
+        "latchkey.vault.token=" + vault.rootToken(),
+        "latchkey.secrets.broker.reference=vault@" + role(ttl),
+        "spring.application.name=shop");
   }
 
   /**
@@ -576,6 +648,25 @@ final class RabbitSecretIntegrationTests {
       } else if (!redelivered) {
         twice.add(order);
       }
+    }
+  }
+
+  /** Listens to an anonymous queue. */
+  static final class News {
+
+    static final String EXCHANGE = "news";
+
+    private final Set<String> received = ConcurrentHashMap.newKeySet();
+
+    @RabbitListener(
+        bindings =
+            @QueueBinding(
+                value =
+                    @org.springframework.amqp.rabbit.annotation.Queue(
+                        autoDelete = "${news.auto-delete:true}"),
+                exchange = @Exchange(name = EXCHANGE, type = "fanout")))
+    void receive(String text) {
+      received.add(text);
     }
   }
 

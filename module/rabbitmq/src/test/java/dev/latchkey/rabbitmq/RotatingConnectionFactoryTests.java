@@ -17,6 +17,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.core.Declarables;
+import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.context.event.ContextClosedEvent;
@@ -29,7 +31,7 @@ class RotatingConnectionFactoryTests {
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final RecordingSecretSource store =
-      new RecordingSecretSource().with(PATH, "username", "first");
+      new RecordingSecretSource().with(PATH, "username", "first").with(PATH, "password", "one");
   private final RotatingSecrets secrets =
       new RotatingSecrets(
           List.of(
@@ -57,6 +59,7 @@ class RotatingConnectionFactoryTests {
   RotatingConnectionFactoryTests() {
     Stream.of(one, two).forEach(each -> each.setConnectionFactory(connections));
     Stream.of(one, two).forEach(Listener::start);
+    context.refresh();
   }
 
   @AfterEach
@@ -77,6 +80,40 @@ class RotatingConnectionFactoryTests {
 
     assertThat(Stream.of(one, two)).allMatch(Listener::isRunning);
     assertThat(Stream.of(one, two)).allMatch(each -> each.starts == 2);
+  }
+
+  @Test
+  void replacesNothingWhenOnlyThePasswordChanges() {
+    Object before = connections.determineCurrentLookupKey();
+    store.with(PATH, "password", "two");
+
+    assertThat(secret.refresh(Duration.ofSeconds(10))).isTrue();
+
+    assertThat(executor.getTaskCount()).isZero();
+    assertThat(connections.determineCurrentLookupKey()).isSameAs(before);
+  }
+
+  @Test
+  void findsOnlyTheQueuesThatAChangeOfTheUserDeletes() {
+    two.setConnectionFactory(new CachingConnectionFactory("localhost"));
+    one.setQueueNames("durable", "exclusive", "auto-delete");
+    two.setQueueNames("of-another-broker");
+    context
+        .getBeanFactory()
+        .registerSingleton(
+            "queues",
+            new Declarables(
+                new Queue("durable"),
+                new Queue("exclusive", false, true, false),
+                new Queue("auto-delete", true, false, true),
+                new Queue("polled", false, true, true),
+                new Queue("only-declared", true, false, true),
+                new Queue("of-another-broker", false, true, true)));
+    connections.setApplicationContext(context);
+
+    assertThat(connections.queuesOfConnection())
+        .map(Queue::getName)
+        .containsExactly("exclusive", "auto-delete", "polled");
   }
 
   @Test
