@@ -105,7 +105,7 @@ public record RotationDescriptor(
 
   /**
    * A reference that has no effect, and how its property would change without the value that hides
-   * it.
+   * it. An imported value that a reference outranks is listed in the same way.
    *
    * @param hiddenBy the origin of that value, such as an environment variable
    * @param comparison {@code equal}, {@code differs}, {@code empty} or {@code not compared}

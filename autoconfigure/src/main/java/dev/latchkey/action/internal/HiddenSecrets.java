@@ -19,6 +19,7 @@ record HiddenSecrets(List<HiddenReference> references) {
           new HiddenReferences(environment)
               .find().stream()
                   .map(it -> it.uncompared("Only a running instance compares"))
+                  .filter(it -> !it.isOutranked())
                   .map(
                       it ->
                           new HiddenReference(

@@ -377,6 +377,60 @@ class HiddenLookupsTests {
         .doesNotThrowAnyException();
   }
 
+  /** The oracle is the same application, started without the profile that has the reference. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KEY=c4nary         | a.my-key=${KEY}      | KEY=REF
+          KEY=c4nary2        | a.my-key=${KEY:dev}  | KEY=REF
+          KEY=c4nary         | a.my-key=${KEY}      | a.my-key=REF
+          KEY=c4nary2        | a.my-key=h/${KEY}    | a.my-key=h/REF
+          a.myKey=c4nary2    | a.my-key=dev         | a.my-key=REF
+          """)
+  void comparesAnImportedValueThatAReferenceOutranks(
+      String imported, String file, String profile, CapturedOutput output) throws IOException {
+    boolean isSame =
+        valueIn(importing(imported, file, "")).equals(valueIn(importing(imported, file, profile)));
+    int logged = output.length();
+
+    List<Comparison> found = compare(importing(imported, file, profile));
+
+    assertThat(found)
+        .map(Comparison::result)
+        .containsExactly(isSame ? Result.EQUAL : Result.DIFFERS);
+    assertThat(output.toString().substring(logged))
+        .containsPattern(
+            isSame
+                ? "INFO.*Comparison: equal for KEY"
+                : "WARN.*uses vault@secret/shop#key, which takes precedence over .*\\.env.*differs");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KEY=         | a.my-key=${KEY}       | KEY=REF
+          OTHER=x      | a.my-key=dev          | a.my-key=REF
+          HOST=h       | a.my-key=${HOST}/dev  | a.my-key=${HOST}/REF
+          KEY=REF      | a.my-key=${KEY}       | KEY=REF
+          """)
+  void comparesNothingWhenAReferenceOutranksNoImportedSecret(
+      String imported, String file, String profile) throws IOException {
+    assertThat(compare(importing(imported, file, profile))).isEmpty();
+  }
+
+  private LookupApplication importing(String imported, String file, String profile)
+      throws IOException {
+    String reference = "${vault@secret/shop#key}";
+    Path dotenv = Files.writeString(directory.resolve(".env"), imported.replace("REF", reference));
+    Files.writeString(directory.resolve("shop-prod.properties"), profile.replace("REF", reference));
+    return application(file + ";spring.config.import=" + dotenv.toUri() + "[.properties]", "")
+        .with("spring.profiles.active", "prod");
+  }
+
   @Test
   void acceptsAnEmptyValueInAFileOutsideTheJar() throws IOException {
     Path file = Files.writeString(directory.resolve("site.properties"), "shop.api-key=");

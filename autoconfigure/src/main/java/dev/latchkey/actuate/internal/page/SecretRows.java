@@ -136,7 +136,7 @@ record SecretRows(PageText text) {
     return PageRow.line(
         it.property(),
         Markup.of(
-            " <span class=\"wide\">%s hides %s <small>%s.</small></span>",
+            " <span class=\"wide\">%s competes with %s <small>%s.</small></span>",
             it.hiddenBy(), it.reference(), it.advice()),
         PageRow.cell("Value: " + it.comparison()));
   }

@@ -6,16 +6,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How a property would change without the value that hides its reference. Contains no value.
+ * How a property would change without the value that hides its reference, or has changed because
+ * its reference outranks an imported value. Contains no value.
  *
  * @param hiddenBy the origin of that value
  * @param variable the name of the environment variable with that value, or else its origin
+ * @param isOutranked whether the reference takes precedence over that value
  */
 public record Comparison(
     String property,
     String reference,
     String hiddenBy,
     String variable,
+    boolean isOutranked,
     Result result,
     String advice) {
 
@@ -41,14 +44,17 @@ public record Comparison(
         .map(
             names ->
                 Printable.name(
-                    "Comparison: equal for %s. Each of these has the same value as the stored secret that it overrides. Unless other code needs a variable, remove it from this application, and keep a copy for rollbacks"
+                    "Comparison: equal for %s. Each of these has the same value as its stored secret. Unless other code needs a variable, remove it from this application, and keep a copy for rollbacks"
                         .formatted(names)));
   }
 
   /** The line for the log. */
   public String text() {
-    return Printable.name(
-        "%s does not use %s, because %s takes precedence. Comparison: %s. %s"
-            .formatted(property, reference, hiddenBy, result.text(), advice));
+    String finding =
+        isOutranked
+            ? "%s uses %s, which takes precedence over %s".formatted(property, reference, hiddenBy)
+            : "%s does not use %s, because %s takes precedence"
+                .formatted(property, reference, hiddenBy);
+    return Printable.name("%s. Comparison: %s. %s".formatted(finding, result.text(), advice));
   }
 }

@@ -10,9 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** A property whose reference has no effect, with the value that hides the reference. */
+/**
+ * A property with both a reference and a value of the deployment. Either that value hides the
+ * reference, or it is imported, and the reference outranks it.
+ */
 public final class HiddenProperty {
+
+  private static final String REMOVE =
+      "Unless something else needs that value, remove it from this application, and keep a copy for rollbacks";
 
   private final String name;
   private final String reference;
@@ -20,17 +27,50 @@ public final class HiddenProperty {
   private final PropertyLayers layers;
   private final RawProperties properties;
 
+  /** The line with the reference, if it outranks the deployment's value. */
+  private final @Nullable RawValue outranking;
+
   HiddenProperty(
       String name,
       String reference,
       RawValue hiding,
       PropertyLayers layers,
       RawProperties properties) {
+    this(name, reference, hiding, layers, properties, null);
+  }
+
+  private HiddenProperty(
+      String name,
+      String reference,
+      RawValue hiding,
+      PropertyLayers layers,
+      RawProperties properties,
+      @Nullable RawValue outranking) {
+    this.outranking = outranking;
     this.name = name;
     this.reference = reference;
     this.hiding = hiding;
     this.layers = layers;
     this.properties = properties;
+  }
+
+  /**
+   * Finds the imported value that a property would have without the line that has its reference.
+   */
+  static Optional<HiddenProperty> outrankedBy(
+      RawValue line, String reference, PropertyLayers layers, RawProperties properties) {
+    HiddenProperty property = new HiddenProperty(line.name(), reference, line, layers, properties);
+    Resolution without = property.trace(layers.without(line));
+    return without.values().stream()
+        .filter(each -> !each.layer().isOwn() && layers.outranks(line, each))
+        .filter(each -> !each.text().isBlank() && without.references().isEmpty())
+        .filter(each -> property.trace(layers).values().stream().noneMatch(each::isSameEntry))
+        .findFirst()
+        .map(each -> new HiddenProperty(line.name(), reference, each, layers, properties, line));
+  }
+
+  boolean isOutranked() {
+    return outranking != null;
   }
 
   String name() {
@@ -151,7 +191,7 @@ public final class HiddenProperty {
 
   private Comparison compare(Function<SecretReference, Optional<String>> secrets) {
     try {
-      return resolveBoth(secrets);
+      return outranking != null ? compareWithout(outranking, secrets) : resolveBoth(secrets);
     } catch (RuntimeException ex) {
       return failed(ex);
     }
@@ -163,6 +203,21 @@ public final class HiddenProperty {
         ex instanceof LatchkeyException
             ? String.valueOf(ex.getMessage()).lines().findFirst().orElse("")
             : "A source failed with " + ex.getClass().getName());
+  }
+
+  private Comparison compareWithout(
+      RawValue line, Function<SecretReference, Optional<String>> secrets) {
+    Resolution with = new Resolution(layers, properties, secrets);
+    String imported = new Resolution(layers.without(line), properties, secrets).textOf(name);
+    if (!with.textOf(name).equals(imported)) {
+      return result(
+          Result.DIFFERS,
+          "The application no longer uses the imported value. If that value is the right one, store it as the secret, and restart. Otherwise, remove it");
+    }
+    if (with.lacksASecret()) {
+      throw with.unresolved();
+    }
+    return result(Result.EQUAL, REMOVE);
   }
 
   private Comparison resolveBoth(Function<SecretReference, Optional<String>> secrets) {
@@ -186,9 +241,10 @@ public final class HiddenProperty {
         gained.get(0).toString(),
         hiding.origin().toString(),
         hiding.label(),
+        /* isOutranked= */ false,
         isEqual ? Result.EQUAL : Result.DIFFERS,
         isEqual
-            ? "Unless something else needs that value, remove it from this application, and keep a copy for rollbacks"
+            ? REMOVE
             : "Either value may be the right one, so find out which before you remove that value or replace the secret");
   }
 
@@ -235,6 +291,6 @@ public final class HiddenProperty {
 
   private Comparison result(Result result, String advice) {
     return new Comparison(
-        name, reference, hiding.origin().toString(), hiding.label(), result, advice);
+        name, reference, hiding.origin().toString(), hiding.label(), isOutranked(), result, advice);
   }
 }

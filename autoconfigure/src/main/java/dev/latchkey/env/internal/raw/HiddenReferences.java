@@ -25,6 +25,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * Finds the references that have no effect, because the deployment supplies a value that Spring
  * prefers. A value in one of the application's own files is a visible decision, and does not count.
+ * Also finds the imported values that a reference outranks.
  */
 public final class HiddenReferences {
 
@@ -50,6 +51,7 @@ public final class HiddenReferences {
     return environment.getActiveProfiles().length > 0 && mayUseDevelopersStore()
         ? List.of()
         : find(fields, this::isComparable).stream()
+            .filter(each -> !each.isOutranked())
             .map(each -> each.uncompared("Only the running application compares").text())
             .toList();
   }
@@ -141,6 +143,9 @@ public final class HiddenReferences {
             ? Stream.of(effective)
             : variables(effective.text(), properties.mayLeadToSecret(effective.text()), layers);
     hiding.forEach(it -> found.add(new HiddenProperty(name, reference, it, layers, properties)));
+    if (found.isEmpty() && !properties.references(effective.text()).isEmpty()) {
+      HiddenProperty.outrankedBy(effective, reference, layers, properties).ifPresent(found::add);
+    }
     return found;
   }
 
