@@ -11,8 +11,8 @@ import org.springframework.context.ApplicationContext;
 
 /**
  * The loggers with which Spring repeats the message of an exception that fails startup. Spring
- * Boot's report has the same message, so they are turned off where {@link LogbackMask} cannot mask
- * them.
+ * Boot's report has the same message, so they are turned off where neither {@link LogbackMask} nor
+ * {@link Log4j2Mask} can mask them.
  */
 final class FailureLoggers {
 

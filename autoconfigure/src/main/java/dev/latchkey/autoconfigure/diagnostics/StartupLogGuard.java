@@ -11,13 +11,16 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Keeps looked-up secrets out of the lines in which Spring logs a failed startup, before {@link
- * SecretBindFailureAnalyzer} masks the report. Changes logging only from the first lookup until
- * startup has ended.
+ * Keeps looked-up secrets out of the lines that are logged during startup. {@link
+ * SecretBindFailureAnalyzer} masks the report of a failure. Changes logging only from the first
+ * lookup until startup has ended.
  */
 final class StartupLogGuard implements SpringApplicationRunListener {
 
   private static final String LOGBACK = "ch.qos.logback.classic.LoggerContext";
+
+  private static final String LOG4J2 =
+      "org.springframework.boot.logging.log4j2.Log4J2LoggingSystem";
 
   private Runnable restore = () -> {};
   private boolean hasEnded;
@@ -34,11 +37,18 @@ final class StartupLogGuard implements SpringApplicationRunListener {
 
   private synchronized void begin(ConfigurableApplicationContext context, SecretTexts secrets) {
     if (!hasEnded) {
-      restore =
-          LoggerFactory.getILoggerFactory().getClass().getName().equals(LOGBACK)
-              ? LogbackMask.install(secrets)
-              : FailureLoggers.mute(LoggingSystem.get(getClass().getClassLoader()), context);
+      restore = install(context, secrets);
     }
+  }
+
+  private Runnable install(ConfigurableApplicationContext context, SecretTexts secrets) {
+    if (LoggerFactory.getILoggerFactory().getClass().getName().equals(LOGBACK)) {
+      return LogbackMask.install(secrets);
+    }
+    LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+    return logging.getClass().getName().equals(LOG4J2)
+        ? Log4j2Mask.install(secrets)
+        : FailureLoggers.mute(logging, context);
   }
 
   @Override

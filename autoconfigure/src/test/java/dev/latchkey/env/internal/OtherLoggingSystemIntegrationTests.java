@@ -11,6 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
 import org.apache.commons.logging.impl.LogFactoryImpl;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.LoggerContext;
+import org.apache.logging.log4j.core.config.LoggerConfig;
+import org.apache.logging.log4j.message.SimpleMessage;
+import org.apache.logging.log4j.spi.ExtendedLogger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -27,10 +33,7 @@ class OtherLoggingSystemIntegrationTests {
 
   @Test
   void reportsTheCauseWithoutTheSecretWithJavaUtilLogging() throws Exception {
-    String classPath =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(each -> !each.matches(".*(logback|log4j|jul-to-slf4j)-[^/\\\\]*"))
-            .collect(joining(File.pathSeparator));
+    String classPath = without("(logback|log4j|jul-to-slf4j)-");
     String factory =
         "-D%s=%s".formatted(LogFactory.FACTORY_PROPERTY, LogFactoryImpl.class.getName());
 
@@ -39,9 +42,63 @@ class OtherLoggingSystemIntegrationTests {
         .doesNotContain("c4nary");
   }
 
+  @Test
+  void masksLinesAndTheReportWithLog4j2() throws Exception {
+    String classPath = without("(logback|log4j-to-slf4j|jul-to-slf4j)-");
+
+    assertThat(logOf(List.of("-cp", classPath, Log4j2Shop.class.getName())))
+        .containsOnlyOnce("Connecting to ******")
+        .contains("Connected to amqp://shop:******@broker:5672/q", "Attempt failed")
+        .contains("java.lang.Error: At ******", "APPLICATION FAILED TO START")
+        .containsPattern("Exception encountered during context init.*No route to \\*{6}")
+        .contains("Filters that remain: 0")
+        .doesNotContain("c4nary");
+  }
+
+  private static String without(String jars) {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(each -> !each.matches(".*" + jars + "[^/\\\\]*"))
+        .collect(joining(File.pathSeparator));
+  }
+
   private String logOf(List<String> arguments) throws Exception {
     try (ActionJvm jvm = ActionJvm.start(directory, arguments)) {
       return jvm.exitsWith(1) + jvm.log();
+    }
+  }
+
+  static class Log4j2Shop {
+
+    public static void main(String[] arguments) {
+      RecordingSecretSource secrets =
+          new RecordingSecretSource().with("secret/mq", "url", "amqp://shop:c4nary-Pw@broker/q");
+      try {
+        new LookupApplication(secrets, Log4j2Shop.class)
+            .with("app.url", "${vault@secret/mq#url}")
+            .run("--logging.level.org.example=debug")
+            .close();
+      } finally {
+        long filters =
+            LoggerContext.getContext(false).getConfiguration().getLoggers().values().stream()
+                .filter(LoggerConfig::hasFilter)
+                .count();
+        System.out.println("Filters that remain: " + filters);
+      }
+    }
+
+    @Bean
+    Object client(@Value("${app.url}") String url) {
+      ExtendedLogger library = LogManager.getContext(false).getLogger("org.example.Client");
+      library.debug("Connecting to {}", url);
+      // as Hibernate logs, through JBoss Logging
+      library.logMessage(
+          Log4j2Shop.class.getName(),
+          Level.INFO,
+          null,
+          new SimpleMessage("Connected to " + url.replace("/q", ":5672/q")),
+          null);
+      LogManager.getLogger("com.example.Other").error("Attempt failed", new Error("At " + url));
+      throw new IllegalStateException("No route to " + url);
     }
   }
 
