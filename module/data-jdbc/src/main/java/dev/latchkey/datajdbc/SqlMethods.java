@@ -107,6 +107,11 @@ final class SqlMethods implements BeanPostProcessor, SmartInitializingSingleton 
     }
 
     @Override
+    public boolean isDeclared() {
+      return true;
+    }
+
+    @Override
     public <T> T ask(ThrowingFunction<Connection, T> question) {
       return requireNonNull(
           template.getJdbcOperations().execute((ConnectionCallback<T>) question::apply));

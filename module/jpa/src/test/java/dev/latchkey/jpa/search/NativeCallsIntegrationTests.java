@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.FilterType;
 import org.springframework.dao.DataAccessException;
@@ -158,7 +161,8 @@ class NativeCallsIntegrationTests {
 
   /** In the mode {@code write}, the column has plaintext, as it has without Latchkey. */
   @Test
-  void refusesExactlyTheCallsThatDifferFromThoseOnPlaintext() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void refusesExactlyTheCallsThatDifferFromThoseOnPlaintext(CapturedOutput log) {
     Database.Schema plain = schema(Database.H2);
     Database.Schema encrypted = schema(Database.H2);
     application(plain)
@@ -196,6 +200,7 @@ class NativeCallsIntegrationTests {
                             assertThat(call.apply(clients)).isEqualTo(call.apply(expected));
                           }
                         }));
+    assertThat(log).as("startup has named the methods").doesNotContain("A native query uses");
   }
 
   /** The last step of "Encrypt existing rows". */

@@ -19,9 +19,12 @@ import org.hibernate.Session;
 import org.hibernate.query.NativeQuery;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The native SQL of a session gives the result of a plain twin, or is refused before it runs. */
 class NativeSessionsIntegrationTests {
@@ -120,6 +123,31 @@ class NativeSessionsIntegrationTests {
                       application,
                       it -> update(it, "update patron set email = ? /* ciphertext */", ANN)))
               .isOne();
+        });
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void warnsOnceOfEachUseThatItLetsPass(CapturedOutput log) {
+    Application.run(
+        application(schema(Database.H2), Patron.class),
+        application -> {
+          application.save(new Patron());
+          HEALTHY.subList(1, HEALTHY.size()).forEach(call -> attempt(application, call));
+          attempt(
+              application,
+              it -> it.createNativeQuery("select * from patron", Patron.class).list().size());
+          assertThat(log).doesNotContain("A native query");
+
+          attempt(application, HEALTHY.getFirst());
+          attempt(application, it -> update(it, "delete from patron where email = ''"));
+          attempt(
+              application,
+              it -> update(it, "insert into patron (id, email) select id, email from prospect"));
+
+          assertThat(log)
+              .containsOnlyOnce("A native query uses the column of")
+              .containsOnlyOnce("A native query writes the column of");
         });
   }
 

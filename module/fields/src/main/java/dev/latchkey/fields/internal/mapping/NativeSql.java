@@ -55,19 +55,28 @@ public record NativeSql(Sql sql) {
    */
   public Optional<Use> use(
       String table, String column, @Nullable String index, Predicate<String> isReturned) {
-    if (isDeliberate() || !sql.names(table)) {
+    return use(it -> it.isNamed(table), column, index, () -> -1, isReturned);
+  }
+
+  Optional<Use> use(
+      Predicate<Token> isTable,
+      String column,
+      @Nullable String index,
+      IntSupplier position,
+      Predicate<String> isReturned) {
+    if (isDeliberate() || sql.all().noneMatch(isTable)) {
       return Optional.empty();
     }
-    List<Sql> indexes = index == null ? List.of() : accesses(table, index).written();
+    List<Sql> indexes = index == null ? List.of() : accesses(isTable, index).written();
     boolean computesIndex = index != null && sql.names(index) && !areNull(indexes);
     Optional<GivenValue> given =
-        given(it -> it.isNamed(table), column, index, () -> -1).stream()
+        given(isTable, column, index, position).stream()
             .filter(it -> !computesIndex || !it.purpose().writes())
             .findFirst();
     if (given.isPresent()) {
       return given.map(it -> it.purpose().writes() ? Use.SQL_ASSIGN : Use.SQL_COMPARE);
     }
-    ColumnAccesses accesses = accesses(table, column);
+    ColumnAccesses accesses = ColumnAccesses.of(sql, isTable, column, position);
     if (!accesses.written().isEmpty() && !computesIndex) {
       if (!areNull(accesses.written())) {
         return Optional.of(Use.SQL_WRITE);
@@ -78,8 +87,7 @@ public record NativeSql(Sql sql) {
     }
     boolean computes = accesses.isRead();
     if (sql.isQuery() && !sql.at(0).is("with")) {
-      QueryUse query =
-          QueryUse.of(sql, new Scope(column, it -> it.isNamed(table), _ -> false, false));
+      QueryUse query = QueryUse.of(sql, new Scope(column, isTable, _ -> false, false));
       boolean passes = query.use() == PASSES;
       if (query.returnedAs().stream().anyMatch(isReturned)
           || (passes && query.returnedAs().isEmpty() && isReturned.test(column))) {
@@ -94,7 +102,8 @@ public record NativeSql(Sql sql) {
 
   /** Returns whether the SQL writes the column of a blind index, but not its next column. */
   public boolean omitsNextColumn(String table, String index, String next) {
-    return accesses(table, index).written().size() > accesses(table, next).written().size();
+    Predicate<Token> isTable = it -> it.isNamed(table);
+    return accesses(isTable, index).written().size() > accesses(isTable, next).written().size();
   }
 
   /**
@@ -110,8 +119,7 @@ public record NativeSql(Sql sql) {
     }
     boolean searchesIndex =
         index != null
-            && ColumnAccesses.of(sql, isTable, index, () -> -1).given().stream()
-                .anyMatch(it -> !it.purpose().writes());
+            && accesses(isTable, index).given().stream().anyMatch(it -> !it.purpose().writes());
     return ColumnAccesses.of(sql, isTable, column, position).given().stream()
         .filter(it -> it.purpose().writes() || !searchesIndex)
         .filter(it -> !isHarmless(it))
@@ -131,8 +139,8 @@ public record NativeSql(Sql sql) {
                 .allMatch(it -> it.kind() == Token.Kind.LITERAL && it.name().matches(any)));
   }
 
-  private ColumnAccesses accesses(String table, String column) {
-    return ColumnAccesses.of(sql, it -> it.isNamed(table), column, () -> -1);
+  private ColumnAccesses accesses(Predicate<Token> isTable, String column) {
+    return ColumnAccesses.of(sql, isTable, column, () -> -1);
   }
 
   private static boolean areNull(List<Sql> values) {

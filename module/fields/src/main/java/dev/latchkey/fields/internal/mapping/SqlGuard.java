@@ -21,11 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.ConcurrentLruCache;
@@ -36,10 +40,14 @@ import org.springframework.util.function.ThrowingSupplier;
 /**
  * Refuses a call of SQL that certainly compares an encrypted column with plaintext, or writes
  * plaintext to it. {@link NativeSql} judges each statement once. The values then decide, so the
- * same statement still works with null and with ciphertexts.
+ * same statement still works with null and with ciphertexts. Any other use of a column is logged
+ * once.
  */
 public final class SqlGuard {
 
+  private static final Logger logger = LoggerFactory.getLogger(SqlGuard.class);
+
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private final Supplier<List<Column>> columns;
   private final BooleanSupplier acceptsSeeds;
   private final ConcurrentLruCache<String, AtomicReference<List<Check>>> statements =
@@ -97,6 +105,9 @@ public final class SqlGuard {
      */
     @Nullable Object valueOf(String name, int position);
 
+    /** Returns whether the SQL is that of a repository method, which startup has examined. */
+    boolean isDeclared();
+
     /** Asks the connection on which the statement will run. */
     <T> T ask(ThrowingFunction<Connection, T> question);
   }
@@ -149,6 +160,17 @@ public final class SqlGuard {
         statement.given(isTable, column.name, column.index, position::get).stream()
             .filter(it -> !isSeeded || it.purpose() != Purpose.INSERTED)
             .forEach(it -> checks.add(new Check(column, it, parameters)));
+        statement
+            .use(isTable, column.name, column.index, position::get, _ -> false)
+            .filter(use -> !use.isRefused() && !call.isDeclared())
+            .map(use -> use.of(column.declared.attribute()))
+            .filter(logged::add)
+            .ifPresent(
+                use ->
+                    logger.warn(
+                        "A native query {}. If the SQL is meant for ciphertexts, add the comment {} to it",
+                        use,
+                        NativeSql.DELIBERATE));
       }
     }
     return List.copyOf(checks);

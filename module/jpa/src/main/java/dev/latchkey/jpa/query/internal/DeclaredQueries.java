@@ -16,7 +16,6 @@ import jakarta.persistence.Tuple;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,8 +52,8 @@ final class DeclaredQueries implements QueryCreationListener<AbstractJpaQuery>, 
   private final Supplier<EncryptedFactories> factories;
   private final Consumer<Problem> problems;
 
-  /** The signatures of the methods whose SQL is meant for the stored text. */
-  private final Set<String> deliberate = ConcurrentHashMap.newKeySet();
+  /** Whether its SQL is meant for the stored text, by the signature of each native method. */
+  private final Map<String, Boolean> deliberate = new ConcurrentHashMap<>();
 
   DeclaredQueries(
       Class<?> repository, Supplier<EncryptedFactories> factories, Consumer<Problem> problems) {
@@ -82,9 +81,11 @@ final class DeclaredQueries implements QueryCreationListener<AbstractJpaQuery>, 
 
   @Override
   public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-    return !deliberate.isEmpty() && deliberate.contains(call.getMethod().toString())
-        ? ScopedValue.where(NativeCall.DELIBERATE, true).call(call::proceed)
-        : call.proceed();
+    Boolean isDeliberate =
+        deliberate.isEmpty() ? null : deliberate.get(call.getMethod().toString());
+    return isDeliberate == null
+        ? call.proceed()
+        : ScopedValue.where(NativeCall.DELIBERATE, isDeliberate).call(call::proceed);
   }
 
   /** Spring Data has validated the same JPQL, so Hibernate has it in its cache. */
@@ -93,8 +94,10 @@ final class DeclaredQueries implements QueryCreationListener<AbstractJpaQuery>, 
     JpaQueryMethod method = query.getQueryMethod();
     QueryEngine engine = factory.getQueryEngine();
     List<Text> texts = texts(query, engine.getNamedObjectRepository()).toList();
-    if (texts.stream().anyMatch(each -> each.isNative && NativeSql.of(each.text).isDeliberate())) {
-      deliberate.add(method.toString());
+    if (texts.stream().anyMatch(Text::isNative)) {
+      deliberate.put(
+          method.toString(),
+          texts.stream().anyMatch(each -> NativeSql.of(each.text).isDeliberate()));
     }
     for (Text each : texts) {
       if (each.isNative) {
@@ -109,7 +112,7 @@ final class DeclaredQueries implements QueryCreationListener<AbstractJpaQuery>, 
   private void judge(NativeSql sql, AttributeColumn column, JpaQueryMethod method, String name) {
     SqlGuard.Column.of(column)
         .useIn(sql, each -> returns(method.getReturnedObjectType(), each))
-        .filter(_ -> !deliberate.contains(method.toString()))
+        .filter(_ -> !deliberate.getOrDefault(method.toString(), false))
         .map(
             use ->
                 use.isRefused()

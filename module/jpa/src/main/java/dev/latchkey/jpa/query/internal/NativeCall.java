@@ -11,11 +11,13 @@ import org.springframework.util.function.ThrowingFunction;
 record NativeCall(IntFunction<@Nullable Object> values, SharedSessionContractImplementor session)
     implements SqlGuard.Call {
 
-  /** Is bound during a repository method whose count query may lack the method's comment. */
+  /**
+   * Is bound during a native repository method, and true if its SQL or count query has the comment.
+   */
   static final ScopedValue<Boolean> DELIBERATE = ScopedValue.newInstance();
 
   void check(String sql, SqlGuard guard) {
-    if (!DELIBERATE.isBound()) {
+    if (!DELIBERATE.orElse(false)) {
       guard.check(sql, "a native query", this);
     }
   }
@@ -23,6 +25,11 @@ record NativeCall(IntFunction<@Nullable Object> values, SharedSessionContractImp
   @Override
   public @Nullable Object valueOf(String name, int position) {
     return values.apply(position);
+  }
+
+  @Override
+  public boolean isDeclared() {
+    return DELIBERATE.isBound();
   }
 
   @Override
