@@ -7,7 +7,6 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
-import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +22,7 @@ import org.springframework.core.env.Environment;
 /**
  * Reads the encrypted attributes of an application that may have several modules. If its own
  * classes or the named ones have such attributes, they decide the work and the exit code, and the
- * other modules only add to the report.
+ * other modules only add to the report, unless one of their methods will fail.
  *
  * @param named the values of {@code --classes}
  */
@@ -131,10 +130,6 @@ record ApplicationClasses(Build build, List<String> named, Reach reach, Console 
       AttributeDescription alone, AttributeDescription withModules) {
     return !alone.place().isCertain() && withModules.place().isCertain()
         ? withModules
-        : alone.withWarnings(
-            withModules.brokenMethods().stream()
-                .filter(each -> !alone.brokenMethods().contains(each))
-                .map(BrokenMethod::sentence)
-                .toList());
+        : alone.withMethods(withModules.brokenMethods());
   }
 }

@@ -97,7 +97,7 @@ record MappingReview(
         .loadingByNaturalId(hierarchy.get(0))
         .map(
             each ->
-                "%s will stop working where it loads %s by its natural ID"
+                "%s may go wrong where it loads %s by its natural ID"
                     .formatted(each.simpleName(), hierarchy.get(0).simpleName()))
         .sorted();
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -34,6 +35,7 @@ final class Repositories {
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_]+");
 
   private final ClassIndex classes;
+  private final Properties namedQueries;
 
   /** The names of repositories, by the words of their queries in lower case. */
   private final Map<String, Set<String>> byWord = new HashMap<>();
@@ -54,8 +56,9 @@ final class Repositories {
       AttributeDescription.@Nullable Index index,
       Searchable searchable) {}
 
-  Repositories(ClassIndex classes) {
+  Repositories(ClassIndex classes, Properties namedQueries) {
     this.classes = classes;
+    this.namedQueries = namedQueries;
     classes.all().forEach(this::add);
   }
 
@@ -105,12 +108,13 @@ final class Repositories {
         List<String> paths =
             pathsTo(target).getOrDefault(repository.name(), List.of()).stream()
                 .map(path -> path + StringUtils.capitalize(target.field))
+                .filter(path -> !isHidden(path, root, target))
                 .toList();
         for (Method method : methods(repository).toList()) {
           String name = repository.simpleName() + "." + method.name();
           for (Use use :
               target.searchable.unsupported(uses(method, root, paths, target)).toList()) {
-            boolean willFail = use.isRefused() && isCertain(method, root, paths, target);
+            boolean willFail = use.isRefused() && isCertain(method, root, target);
             broken.add(
                 new BrokenMethod(
                     "%s %s: it %s"
@@ -133,15 +137,25 @@ final class Repositories {
     return broken.stream().distinct().toList();
   }
 
+  /** Spring Data prefers an attribute {@code customerEmail} to {@code customer.email}. */
+  private static boolean isHidden(String path, CompiledClass root, Target target) {
+    return !path.equalsIgnoreCase(target.field)
+        && root.fields().stream()
+            .anyMatch(each -> path.equals(StringUtils.capitalize(each.name())));
+  }
+
   /**
    * The name of an association in JPQL may lead to another entity, and the name of a method says
    * nothing if a class of the application implements it.
    */
   @SuppressWarnings("ReferenceEquality") // the method of another interface can be equal
-  private boolean isCertain(Method method, CompiledClass root, List<String> paths, Target target) {
+  private boolean isCertain(Method method, CompiledClass root, Target target) {
     List<String> jpql = jpql(method, root);
     if (!jpql.isEmpty()) {
-      return !paths.isEmpty() || jpql.getFirst().contains(entityName(target.entity));
+      List<String> words = words(jpql.getFirst()).toList();
+      return classes.associations(target.entity).stream()
+          .filter(each -> words.contains(each.toLowerCase(Locale.ROOT)))
+          .noneMatch(each -> leadsElsewhere(each, target));
     }
     return !statements(method, root).isEmpty()
         || classes
@@ -149,6 +163,16 @@ final class Repositories {
             .filter(each -> each.simpleName().endsWith("Impl"))
             .flatMap(this::methods)
             .noneMatch(each -> each == method);
+  }
+
+  private boolean leadsElsewhere(String association, Target target) {
+    return classes
+        .all()
+        .filter(each -> each.annotations().has("Entity"))
+        .flatMap(each -> each.fields().stream())
+        .anyMatch(
+            each ->
+                each.name().equals(association) && !each.refersTo().contains(target.entity.name()));
   }
 
   /** The entity of a repository: the first class of the application among its type arguments. */
@@ -189,6 +213,9 @@ final class Repositories {
       return uses;
     }
     List<String> statements = statements(method, root);
+    if (statements.stream().anyMatch(each -> NativeSql.of(each).isDeliberate())) {
+      return uses;
+    }
     for (String sql : statements) {
       NativeSql.of(sql)
           .use(
@@ -204,7 +231,7 @@ final class Repositories {
     return uses;
   }
 
-  private static boolean omitsNextColumn(Method method, CompiledClass root, Target target) {
+  private boolean omitsNextColumn(Method method, CompiledClass root, Target target) {
     AttributeDescription.Index index = target.index;
     String next = index == null ? null : index.next();
     return index != null
@@ -213,8 +240,9 @@ final class Repositories {
             .anyMatch(sql -> NativeSql.of(sql).omitsNextColumn(target.table, index.column(), next));
   }
 
-  private static List<String> jpql(Method method, CompiledClass root) {
+  private List<String> jpql(Method method, CompiledClass root) {
     if (!root.annotations().has("Entity")
+        || method.annotations().has("NativeQuery")
         || Objects.equals(method.annotations().value("Query", "nativeQuery"), true)) {
       return List.of();
     }
@@ -223,7 +251,7 @@ final class Repositories {
         .toList();
   }
 
-  private static List<String> statements(Method method, CompiledClass root) {
+  private List<String> statements(Method method, CompiledClass root) {
     return queries(
         method,
         root,
@@ -232,8 +260,8 @@ final class Repositories {
         "NamedNativeQueries");
   }
 
-  /** The queries of a method: those of its annotation, or a named query of its entity. */
-  private static List<String> queries(
+  /** The queries of a method: those of its annotation, or a named query. */
+  private List<String> queries(
       Method method, CompiledClass root, String annotation, String namedQuery, String container) {
     String name =
         Objects.requireNonNullElse(
@@ -242,6 +270,9 @@ final class Repositories {
     Stream.of("value", "countQuery")
         .flatMap(each -> Stream.ofNullable(method.annotations().text(annotation, each)))
         .forEach(found::add);
+    if (found.isEmpty() && namedQueries.containsKey(name)) {
+      found.add(namedQueries.getProperty(name));
+    }
     List<?> named =
         root.annotations().value(container, "value") instanceof List<?> several
             ? several

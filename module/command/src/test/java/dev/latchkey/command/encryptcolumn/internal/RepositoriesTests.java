@@ -3,12 +3,102 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.club.Club;
+import dev.latchkey.fields.annotation.BlindIndex;
+import dev.latchkey.fields.annotation.Encrypted;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.jpa.repository.NativeQuery;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 class RepositoriesTests {
+
+  @Entity(name = "Buyer")
+  static class Buyer {
+    @Id long id;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "";
+  }
+
+  @Entity(name = "Clerk")
+  static class Clerk {
+    @Id long id;
+    String email = "";
+    @ManyToOne Buyer contact = new Buyer();
+  }
+
+  @Entity(name = "Sale")
+  static class Sale {
+    @Id long id;
+    String buyerEmail = "";
+    @ManyToOne Buyer buyer = new Buyer();
+    @ManyToOne Clerk contact = new Clerk();
+  }
+
+  interface Sales extends Repository<Sale, Long> {
+    List<Sale> findByBuyerEmailContaining(String part);
+
+    @Query("select b from Buyer b order by case when b.email is null then 1 else 0 end")
+    List<Buyer> reachableFirst();
+
+    @Query("select b from Buyer b order by case when b.email = ?1 then 0 else 1 end")
+    List<Buyer> oneFirst(String email);
+
+    @Query("select sum(case when b.email is null then 1 else 0 end) from Buyer b")
+    long unreachable();
+
+    @NativeQuery(
+        value = "select * from buyer where email > ?1 /* ciphertext */",
+        countQuery = "select count(*) from buyer where email > ?1")
+    Page<Buyer> stored(String after, Pageable page);
+
+    @Query("select s from Sale s order by s.contact.email")
+    List<Sale> byClerk();
+
+    @Query("select s from Sale s order by s.buyer.email")
+    List<Sale> byBuyer();
+
+    @NativeQuery
+    List<Buyer> login(String email);
+
+    List<Buyer> search(String part);
+  }
+
+  @Test
+  void tellsTheMethodsThatWillFailFromHealthyOnes(@TempDir Path classes) throws Exception {
+    for (Class<?> each : List.of(Buyer.class, Clerk.class, Sale.class, Sales.class)) {
+      String file = "RepositoriesTests$%s.class".formatted(each.getSimpleName());
+      try (InputStream content = each.getResourceAsStream(file)) {
+        Files.copy(content, classes.resolve(file));
+      }
+    }
+    Files.writeString(
+        Files.createDirectory(classes.resolve("META-INF")).resolve("jpa-named-queries.properties"),
+        """
+        Sale.login=select * from buyer where email = ?1
+        Sale.search=select b from Buyer b where b.email like ?1
+        """);
+
+    assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
+        .flatMap(each -> each.brokenMethods())
+        .map(each -> each.sentence().replaceFirst(":.*", ""))
+        .containsExactlyInAnyOrder(
+            "Sales.byClerk may go wrong",
+            "Sales.byBuyer will stop working",
+            "Sales.login will stop working",
+            "Sales.search will stop working");
+  }
 
   @Test
   void namesOnlyTheMethodsThatCiphertextsBreak() throws Exception {

@@ -73,12 +73,24 @@ class SeveralModulesIntegrationTests extends ClubProject {
   }
 
   @Test
-  void namesMethodsOutsideOfTheNamedClassesWithoutFailing() throws IOException {
+  void holdsBackForAMethodOutsideOfTheNamedClassesThatWillFail() throws IOException {
     buildWithMaven();
 
     Run run = Run.in(project, "encrypt-column", "--classes", "../domain/target/classes");
 
-    assertThat(run.out()).containsOnlyOnce(BREAKS);
+    assertThat(run.out()).containsOnlyOnce(BREAKS).contains("Change the methods");
+    assertThat(run.code()).as(run.out()).isOne();
+  }
+
+  @Test
+  void namesOtherMethodsOutsideOfTheNamedClassesWithoutFailing() throws IOException {
+    buildWithMaven();
+    Files.delete(home.resolve("libs/club-data/target/classes/Members.class"));
+    compileInto("libs/club-data/target/classes", Club.Roster.class);
+
+    Run run = Run.in(project, "encrypt-column", "--classes", "../domain/target/classes");
+
+    assertThat(run.out()).containsOnlyOnce("Roster.reachable may go wrong");
     assertThat(run.code()).as(run.out()).isZero();
   }
 

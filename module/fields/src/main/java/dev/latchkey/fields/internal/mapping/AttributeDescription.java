@@ -190,15 +190,23 @@ public record AttributeDescription(
         name, type, other, encryption, storage, index, history, review, brokenMethods, doubt);
   }
 
-  /** This attribute with further sentences for the report, which do not count as problems. */
-  public AttributeDescription withWarnings(List<String> sentences) {
+  /** Returns a copy with the methods of other modules. Only those that will fail are problems. */
+  public AttributeDescription withMethods(List<BrokenMethod> others) {
+    Stream<String> sentences =
+        others.stream()
+            .filter(it -> !it.willFail && !brokenMethods.contains(it))
+            .map(BrokenMethod::sentence);
+    List<BrokenMethod> broken =
+        Stream.concat(brokenMethods.stream(), others.stream().filter(BrokenMethod::willFail))
+            .distinct()
+            .toList();
     Review longer =
         new Review(
             review.refusal,
             review.unexamined,
-            Stream.concat(review.warnings.stream(), sentences.stream()).toList());
+            Stream.concat(review.warnings.stream(), sentences).toList());
     return new AttributeDescription(
-        name, type, place, encryption, storage, index, history, longer, brokenMethods, doubt);
+        name, type, place, encryption, storage, index, history, longer, broken, doubt);
   }
 
   /** The table as SQL names it. */

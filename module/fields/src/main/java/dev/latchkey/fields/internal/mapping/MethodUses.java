@@ -139,8 +139,10 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
     return token.isName() && token.isNamed(name) && qualifiers.contains(token.qualifier());
   }
 
+  /** In a {@code case}, the attribute may only be tested. */
   private boolean isCallWithAttribute(Sql sql, int index, Set<String> qualifiers) {
     return sql.isCall(index)
+        && !sql.inside(index + 1).names("case")
         && sql.inside(index + 1).all().anyMatch(it -> isAttribute(it, qualifiers));
   }
 
@@ -151,13 +153,13 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
   private static boolean use(Token before, Sql after, String clause, Use equality, Set<Use> uses) {
     Token next = after.at(after.at(0).is("not") ? 1 : 0);
     String[] ranges = {"like", "ilike", "between", "<", "<=", ">", ">="};
-    if (clause.matches("(?i)order|group")) {
-      uses.add(Use.SORT);
-    } else if (next.is(ranges) || before.is(ranges)) {
+    if (next.is(ranges) || before.is(ranges)) {
       uses.add(Use.COMPARISON);
     } else if (!clause.equalsIgnoreCase("set")
         && (next.is("=", "<>", "!=", "in") || before.is("=", "<>", "!="))) {
       uses.add(equality);
+    } else if (clause.matches("(?i)order|group") && !next.is("is")) {
+      uses.add(Use.SORT);
     } else {
       return false;
     }

@@ -8,6 +8,7 @@ import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.BrokenMethod;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.mapping.NativeSql;
 import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.rows.RowScan;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
@@ -178,7 +179,8 @@ final class TableReports {
             Finding.of(
                 needs,
                 Weight.BLOCKS,
-                "Change the methods that will stop working. Until then, the command saves no migration and encrypts no row"));
+                "Change the methods that will stop working, or add the comment %s to SQL that you give only ciphertexts. Until then, the command saves no migration and encrypts no row"
+                    .formatted(NativeSql.DELIBERATE)));
       }
       columns.add(
           withRoomForRows(

@@ -132,7 +132,7 @@ class MappingReviewIntegrationTests {
                         each.review().lines(),
                         each.brokenMethods().stream().map(it -> it.sentence()))
                     .toList())
-        .contains("NaturalIdTests will stop working where it loads Account by its natural ID")
+        .contains("NaturalIdTests may go wrong where it loads Account by its natural ID")
         .anyMatch(line -> line.startsWith("Not examined: @Formula in WithFormula"));
   }
 
