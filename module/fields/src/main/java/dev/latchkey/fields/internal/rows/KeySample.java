@@ -1,6 +1,5 @@
 package dev.latchkey.fields.internal.rows;
 
-
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.value.ColumnKeys;
 import dev.latchkey.fields.internal.value.StoredForm;
