@@ -1,6 +1,7 @@
 package dev.latchkey.store;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;
@@ -9,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -34,8 +33,6 @@ public final class StoreContext {
 
   /** Name of the property source that holds the secrets of a test with {@code @LatchkeyTest}. */
   public static final String TEST = InMemory.TEST_SOURCE;
-
-  private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)\\$\\{([^{}:@]+)}");
 
   private final ConfigurableEnvironment environment;
   private final Clock clock;
@@ -157,13 +154,14 @@ public final class StoreContext {
     if (property == null || !(property.getValue() instanceof String text)) {
       return;
     }
-    Matcher placeholder = PLACEHOLDER.matcher(text);
-    while (placeholder.find()) {
-      if (!environment.containsProperty(placeholder.group(1))
-          && environment.resolvePlaceholders(text).contains(placeholder.group())) {
+    for (String variable : Placeholders.namesIn(text).filter(it -> !it.contains("@")).toList()) {
+      String required = "${" + variable + "}";
+      if (text.contains(required)
+          && !environment.containsProperty(variable)
+          && environment.resolvePlaceholders(text).contains(required)) {
         String problem =
             EffectiveProperty.withOrigin(
-                "%s refers to ${%s}, which is not set".formatted(name, placeholder.group(1)),
+                "%s refers to %s, which is not set".formatted(name, required),
                 property.getOrigin());
         String action = "Set it, for example as an environment variable, or remove the property.";
         throw name.toString().matches("latchkey\\.(?:vault|store|kms)\\..*")

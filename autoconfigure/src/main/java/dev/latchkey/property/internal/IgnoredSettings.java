@@ -1,9 +1,9 @@
 package dev.latchkey.property.internal;
 
+import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.internal.Printable;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -24,7 +24,6 @@ public record IgnoredSettings(Environment environment) {
   private static final Logger logger = LoggerFactory.getLogger(IgnoredSettings.class);
 
   private static final Pattern PASSWORD_IN_URL = Pattern.compile(":(//)?([^/@,$]|\\$\\{[^}]*})++@");
-  private static final Pattern OPTIONAL_VARIABLE = Pattern.compile("\\$\\{([^{}:@]+):}");
 
   /**
    * Warns of each of these properties that is set.
@@ -121,8 +120,10 @@ public record IgnoredSettings(Environment environment) {
 
   private boolean hasValue(ConfigurationProperty property) {
     String value = property.getValue().toString();
-    Matcher optional = OPTIONAL_VARIABLE.matcher(value);
-    return optional.matches() ? environment.containsProperty(optional.group(1)) : !value.isBlank();
+    return !value.isBlank()
+        && Placeholders.namesIn(value)
+            .filter(name -> !name.contains("@") && value.equals("${" + name + ":}"))
+            .allMatch(environment::containsProperty);
   }
 
   /** Omits the environment, which prints all its values if debug logging is enabled. */
