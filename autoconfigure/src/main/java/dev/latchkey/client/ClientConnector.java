@@ -51,6 +51,10 @@ final class ClientConnector<T> implements Connector {
     return client;
   }
 
+  ClientSecrets clientSecrets() {
+    return secrets;
+  }
+
   @Override
   public Stream<String> prefixes() {
     return Stream.concat(Stream.of(client.prefix()), Stream.ofNullable(client.namedPrefix()));

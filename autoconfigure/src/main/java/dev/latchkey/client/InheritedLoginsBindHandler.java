@@ -39,18 +39,20 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
     Bindable<T> started = super.onStart(name, target, context);
     if (!SPRING.isAncestorOf(name)
         || !LAST_ELEMENTS.contains(name.getLastElement(Form.UNIFORM))
-        || EffectiveProperty.find(name, properties.relaxed()).isEmpty()
-        || !isSkipped(name.toString())) {
+        || EffectiveProperty.find(name, properties.relaxed()).isEmpty()) {
       return started;
+    }
+    ReplacedLogins logins = ReplacedLogins.in(properties);
+    Predicate<String> isSkipped = each -> logins.contain(each) && logins.isInherited(each);
+    String client = logins.clientOf(name.toString()).orElse(null);
+    if (client == null || clients.share(client, isSkipped)) {
+      return started;
+    }
+    if (name.getLastElement(Form.UNIFORM).equals("password") && isSkipped.test(name.toString())) {
+      clients.skipPassword(name.getParent().toString(), client);
     }
     // Liquibase's properties refuse a name that is left unbound.
     super.onSuccess(name, target, context, "");
     return null;
-  }
-
-  private boolean isSkipped(String property) {
-    ReplacedLogins logins = ReplacedLogins.in(properties);
-    Predicate<String> isSkipped = each -> logins.contain(each) && logins.isInherited(each);
-    return logins.clientOf(property).filter(it -> !clients.share(it, isSkipped)).isPresent();
   }
 }

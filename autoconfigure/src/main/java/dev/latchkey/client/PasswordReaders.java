@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -80,6 +81,10 @@ record PasswordReaders(
 
   /** Returns the beans that Spring may inject. It prefers a primary bean, and then the name. */
   private Stream<String> injectedInto(DependencyDescriptor point, String name) {
+    Class<?> declared = point.getDependencyType();
+    if (declared == Optional.class || ObjectFactory.class.isAssignableFrom(declared)) {
+      point.increaseNestingLevel();
+    }
     List<String> candidates =
         Stream.of(beans.getBeanNamesForType(point.getDependencyType(), true, false))
             .filter(each -> beans.containsBeanDefinition(each))

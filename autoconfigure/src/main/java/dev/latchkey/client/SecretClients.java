@@ -5,6 +5,7 @@ import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.Modules;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class SecretClients
 
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
+  private final Set<SkippedPassword> skipped = ConcurrentHashMap.newKeySet();
   private volatile @Nullable List<Connector> connectors;
 
   SecretClients(ConfigurableListableBeanFactory beans, Environment environment) {
@@ -74,6 +76,11 @@ public final class SecretClients
     for (Connector each : connectors()) {
       each.connectBean(bean, name);
     }
+    for (SkippedPassword each : skipped) {
+      if (severalOf(each.client()).anyMatch(it -> it.lacksSecret(bean, name))) {
+        each.refuseIfMissingIn(bean, name, environment);
+      }
+    }
     return bean;
   }
 
@@ -100,11 +107,21 @@ public final class SecretClients
 
   /** Returns whether a client shares a skipped password with a bean that has no secret. */
   boolean share(String client, Predicate<String> isSkipped) {
+    return severalOf(client)
+        .anyMatch(new PasswordReaders(beans, environment, isSkipped)::includeOneWithout);
+  }
+
+  /** Notes that the binder has skipped the inherited password below one of Boot's prefixes. */
+  void skipPassword(String prefix, String client) {
+    skipped.add(new SkippedPassword(prefix, client));
+  }
+
+  /** Returns the secrets of a client's kind, if that kind can have several beans. */
+  private Stream<ClientSecrets> severalOf(String client) {
     return ofClients()
         .filter(each -> each.client().namedPrefix() != null)
         .filter(each -> client.startsWith(each.client().prefix()))
-        .map(each -> new ClientSecrets(each.client(), beans, environment))
-        .anyMatch(new PasswordReaders(beans, environment, isSkipped)::includeOneWithout);
+        .map(ClientConnector::clientSecrets);
   }
 
   private Stream<ClientConnector<?>> ofClients() {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -26,8 +27,10 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
@@ -76,6 +79,7 @@ class SecondPoolTests {
         FromArgument.class,
         FromDetails.class,
         FromField.class,
+        FromProvider.class,
         FromCall.class
       })
   void keepsThePasswordForAPoolWithoutASecret(Class<?> second) {
@@ -114,6 +118,45 @@ class SecondPoolTests {
                     .getFailure()
                     .rootCause()
                     .hasMessageContaining("the pool 'dataSource' also has a password of its own"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {FromComponent.class, FromContext.class})
+  void refusesAPoolWhoseCodeTakesTheLoginWithoutItsPassword(Class<?> second) {
+    ApplicationContextRunner inheriting =
+        runner
+            .withUserConfiguration(second)
+            .withInitializer(
+                Inherited.properties(
+                    "spring.datasource.username=shop", "spring.datasource.password=inherited"));
+
+    inheriting.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("'second' has the login of spring.datasource without its"));
+    inheriting
+        .withPropertyValues("spring.datasource.password=")
+        .run(context -> assertThat(context).hasNotFailed());
+    inheriting
+        .withPropertyValues("latchkey.datasources.second.secret=db")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop,reader", "other,shop"})
+  void acceptsAnotherLoginWithoutAPassword(String databaseAndUser) {
+    String[] login = databaseAndUser.split(",", -1);
+    runner
+        .withUserConfiguration(Passwordless.class)
+        .withPropertyValues(
+            "app.open.jdbc-url=jdbc:postgresql://db.invalid/" + login[0],
+            "app.open.username=" + login[1])
+        .withInitializer(
+            Inherited.properties(
+                "spring.datasource.username=shop", "spring.datasource.password=inherited"))
+        .run(context -> assertThat(context).hasNotFailed());
   }
 
   private static HikariDataSource pool(DataSourceProperties properties) {
@@ -194,6 +237,46 @@ class SecondPoolTests {
     @Bean
     HikariDataSource second() {
       return pool(properties);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class FromProvider {
+
+    @Bean
+    HikariDataSource second(ObjectProvider<DataSourceProperties> properties) {
+      return pool(properties.getObject());
+    }
+  }
+
+  record Pools(DataSourceProperties properties) {}
+
+  @Configuration(proxyBeanMethods = false)
+  @Import(Pools.class)
+  static class FromComponent {
+
+    @Bean(defaultCandidate = false)
+    HikariDataSource second(Pools pools) {
+      return pool(pools.properties());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class FromContext {
+
+    @Bean(defaultCandidate = false)
+    HikariDataSource second(ApplicationContext context) {
+      return pool(context.getBean(DataSourceProperties.class));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Passwordless {
+
+    @Bean(defaultCandidate = false)
+    @ConfigurationProperties("app.open")
+    HikariDataSource second() {
+      return new HikariDataSource();
     }
   }
 

@@ -1,0 +1,44 @@
+package dev.latchkey.client;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.client.internal.OwnCredentials;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.core.env.Environment;
+
+/**
+ * An inherited password that the binder has skipped. {@link PasswordReaders} cannot see what code
+ * does with Spring Boot's properties, so each client without a secret is checked once it exists.
+ *
+ * @param prefix for example, {@code spring.datasource}
+ * @param client the prefix of the secret that replaces the password
+ */
+record SkippedPassword(String prefix, String client) {
+
+  /** Refuses a bean that has the address and the username of this login, but no password. */
+  void refuseIfMissingIn(Object bean, String name, Environment environment) {
+    BeanWrapper login = new BeanWrapperImpl(bean);
+    if (Stream.of("url", "jdbcUrl", "host").anyMatch(each -> hasAddress(login, each, environment))
+        && has(login, "username", OwnCredentials.unlessReplaced(prefix + ".username", environment))
+        && has(login, "password", null)) {
+      throw new LatchkeyException(
+          "The bean '%s' has the login of %s without its password, which %s.secret replaces"
+              .formatted(name, prefix, client),
+          "Give the bean a rotating secret, or a password from a property of its own. If it needs no password, set %s.password to an empty value in the configuration file of this profile."
+              .formatted(prefix));
+    }
+  }
+
+  private boolean hasAddress(BeanWrapper login, String property, Environment environment) {
+    String address = environment.getProperty(prefix + (property.equals("host") ? ".host" : ".url"));
+    return address != null && has(login, property, address);
+  }
+
+  private static boolean has(BeanWrapper login, String property, @Nullable String value) {
+    return login.isReadableProperty(property)
+        && Objects.equals(login.getPropertyValue(property), value);
+  }
+}
