@@ -2,6 +2,7 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import dev.latchkey.sql.internal.syntax.Sql;
 import dev.latchkey.sql.internal.syntax.Token;
 import java.nio.charset.StandardCharsets;
@@ -62,20 +63,28 @@ final class Casts {
   void require(
       EncryptedAttribute attribute, Object value, SharedSessionContractImplementor session) {
     StoredForm form = attribute.declared().form();
-    long size = attribute.declared().cipher().size(value, form);
+    ValueCipher<Object> cipher = attribute.declared().cipher();
+    long size = cipher.size(value, form);
     if (size <= longestKept.get()) {
       return;
     }
-    if (!keeps(Math.toIntExact(size), form, session)) {
+    int change = firstChange(Math.toIntExact(size), form, session);
+    if (change < 0) {
+      longestKept.accumulateAndGet(size, Math::max);
+      return;
+    }
+    cipher.padding().fitInto(this, form.longest(change));
+    if (cipher.size(value, form) == size) {
       throw new LatchkeyException(
           "%s cannot be saved: @ColumnTransformer changes a ciphertext of %s %s"
               .formatted(attribute, size, form.unit()),
           "Cast to a type for text or bytes of any length, or remove @ColumnTransformer.");
     }
-    longestKept.accumulateAndGet(size, Math::max);
+    require(attribute, value, session); // it now has less padding
   }
 
-  private boolean keeps(int size, StoredForm form, SharedSessionContractImplementor session) {
+  /** Returns where the casts change or cut off a value of a size; -1 if they keep it. */
+  private int firstChange(int size, StoredForm form, SharedSessionContractImplementor session) {
     String sql = "select " + expression + session.getDialect().getFromDualForSelectOnly();
     String text = "aZ+/".repeat(size / 4 + 1).substring(0, size);
     byte[] bytes = text.replace('+', '\u00ff').getBytes(StandardCharsets.ISO_8859_1);
@@ -84,8 +93,9 @@ final class Casts {
       try (ResultSet row = query.executeQuery()) {
         row.next();
         return form == StoredForm.TEXT
-            ? text.equals(String.valueOf(row.getString(1)).stripTrailing())
-            : Arrays.equals(bytes, row.getBytes(1));
+            ? Arrays.mismatch(
+                text.toCharArray(), String.valueOf(row.getString(1)).stripTrailing().toCharArray())
+            : Arrays.mismatch(bytes, Objects.requireNonNullElse(row.getBytes(1), new byte[0]));
       }
     } catch (SQLException ex) {
       throw session.getJdbcServices().getSqlExceptionHelper().convert(ex, "Cannot cast", sql);

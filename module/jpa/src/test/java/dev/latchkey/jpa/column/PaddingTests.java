@@ -14,9 +14,11 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.util.List;
+import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +55,22 @@ class PaddingTests {
       patient.diagnosis = diagnosis;
       patient.twinDiagnosis = diagnosis;
       return patient;
+    }
+  }
+
+  @Entity(name = "visit")
+  static class Visit {
+    @Id long id;
+
+    @Encrypted("customers")
+    @ColumnTransformer(write = "cast(? as varchar(60))")
+    Diagnosis diagnosis;
+
+    static Visit of(Diagnosis diagnosis) {
+      Visit visit = new Visit();
+      visit.id = diagnosis.name().length();
+      visit.diagnosis = diagnosis;
+      return visit;
     }
   }
 
@@ -101,6 +119,31 @@ class PaddingTests {
             assertThat(read.pregnant).isEqualTo(read.twinPregnant);
             assertThat(read.diagnosis).isEqualTo(read.twinDiagnosis);
           }
+        });
+  }
+
+  @Test
+  void padsAsFarAsACastAllows() {
+    Schema schema =
+        Database.H2
+            .create()
+            .execute("create table visit (id bigint primary key, diagnosis varchar(255))");
+
+    run(
+        version(schema, keys, Visit.class),
+        application -> {
+          for (Diagnosis each : List.of(Diagnosis.FLU, Diagnosis.ASTHMA)) {
+            Visit visit = Visit.of(each);
+            application.save(visit);
+            assertThat(application.find(Visit.class, visit.id).diagnosis).isEqualTo(each);
+          }
+          Visit longest = Visit.of(Diagnosis.NOT_YET_KNOWN_TO_ANY_DOCTOR);
+
+          assertThat(refusal(() -> application.save(longest)))
+              .hasMessageContaining("@ColumnTransformer changes a ciphertext of 87 characters");
+          assertThat(
+                  schema.jdbc().sql("select length(diagnosis) from visit").query(int.class).list())
+              .containsExactly(59, 59);
         });
   }
 
