@@ -69,7 +69,8 @@ public final class NewKeysets {
    */
   void requireSafe(KeysetId keyset, boolean isImported) {
     requireLastingKms(keyset);
-    if (!isImported && isRefused.obtain()) {
+    // after an import, the next startup would find a keyset of the owner, and create the others
+    if (isRefused.obtain() && (!isImported || first.hasNewKeysets())) {
       throw first.refusal();
     }
   }

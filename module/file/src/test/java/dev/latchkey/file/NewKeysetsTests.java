@@ -100,9 +100,11 @@ class NewKeysetsTests {
     byte[] ciphertext = encrypt(application("shop", "orders").withPropertyValues(directory("old")));
     String imported = "latchkey.keysets.orders.import-from=file-store:" + root.resolve("old");
     encrypt(application("billing", "orders")); // so that the store exists
+    ApplicationContextRunner forgetful =
+        server("shop", imported, "latchkey.keysets.added.template=ED25519");
 
-    assertThat(refusal(server("shop", imported, "latchkey.keysets.added.template=ED25519")))
-        .hasMessageContaining("create-keys-at is not set");
+    assertThat(refusal(forgetful)).hasMessageContaining("create-keys-at is not set");
+    assertThat(refusal(forgetful)).as("after a restart").hasMessageContaining("is not set");
 
     assertDecrypts(ciphertext, server("shop", imported));
     assertDecrypts(ciphertext, server("shop", imported, directory("new")));
