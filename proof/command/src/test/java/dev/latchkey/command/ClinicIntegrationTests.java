@@ -118,8 +118,13 @@ class ClinicIntegrationTests {
       }
     }
 
-    clinic.edit(
-        "src/main/resources/application-postgres.properties", "\\z", "\n" + page.owner() + "\n");
+    List<String> firstKeys =
+        counted.out().lines().filter(it -> it.matches(" +latchkey\\.(owner|store\\.).*")).toList();
+    assertThat(firstKeys).hasSize(2);
+    for (String line : firstKeys) {
+      clinic.edit(
+          "src/main/resources/application-postgres.properties", "\\z", "\n" + line.strip() + "\n");
+    }
     type(page.next(), ofOperator);
     type(page.next(), ofOperator);
     clinic.edit(OWNER, "\"customers\"", "$0, plaintext = Plaintext.ACCEPT");
@@ -170,7 +175,7 @@ class ClinicIntegrationTests {
   }
 
   /** The commands of a page and its first properties, with the names of this application. */
-  private record Page(Deque<String> commands, String properties, String text) {
+  private record Page(Deque<String> commands, String properties) {
 
     static Page of(String name) throws IOException {
       String text =
@@ -186,17 +191,7 @@ class ClinicIntegrationTests {
                   .filter(line -> line.matches(" {4}(latchkey|vault) .*"))
                   .map(String::strip)
                   .toList()),
-          text.replaceFirst("(?s).*?```properties\n(.*?)```.*", "$1"),
-          text);
-    }
-
-    String owner() {
-      return Pattern.compile("latchkey\\.owner=[\\w-]+")
-          .matcher(text)
-          .results()
-          .findFirst()
-          .orElseThrow()
-          .group();
+          text.replaceFirst("(?s).*?```properties\n(.*?)```.*", "$1"));
     }
 
     String next() {

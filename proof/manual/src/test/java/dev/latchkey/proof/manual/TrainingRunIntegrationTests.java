@@ -312,6 +312,8 @@ class TrainingRunIntegrationTests {
             "-cp",
             classPath,
             Club.class.getName(),
+            "--latchkey.owner=shop",
+            "--latchkey.store.create-keys-at=anywhere",
             "--spring.config.location=" + shop.home.resolve("src/main/resources").toUri()));
     try (ActionJvm jvm = ActionJvm.start(image, arguments)) {
       return jvm.exitsWith(0);
