@@ -12,6 +12,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Keyset;
@@ -157,7 +158,7 @@ final class ImportedKeys {
       return Optional.empty();
     }
     ConfigurableEnvironment withoutServer =
-        application.environmentWith().apply(Map.of("latchkey.vault.uri", ""));
+        application.environmentWith().apply(Map.of(StoreChoice.VAULT, ""));
     StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
     return ImportFrom.of(
             prefix(),

@@ -186,7 +186,7 @@ public record ImportFrom(
                 properties.put("latchkey." + name, "${%s.import.%s}".formatted(property, name)));
     if (kind == Kind.FILE_STORE) {
       properties.put(StoreChoice.STORE, "file");
-      properties.put("latchkey.store.file.directory", path().toString());
+      properties.put(StoreChoice.DIRECTORY, path().toString());
     } else {
       properties.put(StoreChoice.STORE, location.substring(0, location.length() - 1));
     }

@@ -5,6 +5,7 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -121,8 +122,8 @@ final class DatabaseCommand implements Runnable {
             "@options@",
             sslMode.find() ? "?" + sslMode.group() : "");
     Map<String, Object> properties = new LinkedHashMap<>();
-    if (!environment.containsProperty("latchkey.vault.uri")) {
-      properties.put("latchkey.vault.uri", "https://vault.example.org:8200");
+    if (!StoreChoice.in(environment).namesVault()) {
+      properties.put(StoreChoice.VAULT, "https://vault.example.org:8200");
     }
     properties.put(
         "latchkey.secrets.database.reference", "vault@%s/creds/%s".formatted(mount, name));

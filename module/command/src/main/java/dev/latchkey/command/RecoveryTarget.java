@@ -68,7 +68,7 @@ final class RecoveryTarget {
     if (StoreChoice.hasVault(environment)) {
       return SecretStore.vault.name();
     }
-    if (environment.containsProperty("latchkey.store.file.directory")) {
+    if (environment.containsProperty(StoreChoice.DIRECTORY)) {
       return SecretStore.file.name();
     }
     throw new LatchkeyException(

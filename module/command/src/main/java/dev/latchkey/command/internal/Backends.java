@@ -19,8 +19,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** Opens the stores of the application in a directory. */
 record Backends(Build build, VaultVariables shell, Advice advice) {
 
-  static final String EMBEDDED = "latchkey.store.file.directory";
-
   /** Opens one store of secrets for an operator, wherever the application has its keysets. */
   Backend open(SecretStore store, boolean create, ConfigurableEnvironment environment) {
     return switch (store) {
@@ -41,14 +39,14 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
 
   Backend openEmbedded(ConfigurableEnvironment environment, Path store, boolean create) {
     Map<String, Object> properties = only("file", "file");
-    properties.put(EMBEDDED, store.toString());
+    properties.put(StoreChoice.DIRECTORY, store.toString());
     properties.put("spring.main.cloud-platform", "none"); // the store is in a project, as in CI
     return open(environment, properties, create, Role.OPERATOR);
   }
 
   /** The configured directory of the embedded store. */
   static Path embeddedStore(Path project, ConfigurableEnvironment environment) {
-    return UserPaths.in(project, environment.getProperty(EMBEDDED, ".latchkey"));
+    return UserPaths.in(project, environment.getProperty(StoreChoice.DIRECTORY, ".latchkey"));
   }
 
   /** The properties that select a store and a KMS, and no other place for secrets. */

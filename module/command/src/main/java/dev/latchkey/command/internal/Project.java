@@ -1,6 +1,5 @@
 package dev.latchkey.command.internal;
 
-import static dev.latchkey.command.internal.Backends.EMBEDDED;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
@@ -10,6 +9,7 @@ import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
@@ -266,7 +266,11 @@ public final class Project {
 
   private Backend open(ConfigurableEnvironment environment, Role role) {
     return backends()
-        .open(environment, Map.of(EMBEDDED, embeddedStore(environment).toString()), false, role);
+        .open(
+            environment,
+            Map.of(StoreChoice.DIRECTORY, embeddedStore(environment).toString()),
+            false,
+            role);
   }
 
   /** The source of each prefix, as in the application. */
@@ -325,7 +329,11 @@ public final class Project {
    */
   public OperatorStore openAsOperator(String type, boolean create, Consumer<String> notes) {
     Map<String, Object> store =
-        Map.of("latchkey.store.type", type, EMBEDDED, embeddedStore(environment()).toString());
+        Map.of(
+            StoreChoice.STORE,
+            type,
+            StoreChoice.DIRECTORY,
+            embeddedStore(environment()).toString());
     return withLogins(null, each -> backends().open(each, store, create, Role.OPERATOR), notes);
   }
 
@@ -393,10 +401,10 @@ public final class Project {
   public String location(ConfigurableEnvironment environment) {
     return switch (SecretStore.namedIn(environment).orElse(SecretStore.file)) {
       case vault ->
-          Environments.text("latchkey.vault.uri", environment).replaceFirst("/$", "")
+          Environments.text(StoreChoice.VAULT, environment).replaceFirst("/$", "")
               + " "
               + Environments.text("latchkey.vault.namespace", environment);
-      case file -> Environments.text(EMBEDDED, environment);
+      case file -> Environments.text(StoreChoice.DIRECTORY, environment);
       case sealed -> sealed(environment).description();
     };
   }

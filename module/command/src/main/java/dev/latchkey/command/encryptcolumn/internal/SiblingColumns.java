@@ -12,6 +12,7 @@ import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
@@ -132,7 +133,7 @@ public record SiblingColumns(Project project, ConfigurableEnvironment own, Sibli
           .findFirst()
           .map("another "::concat);
     }
-    if ("file".equals(place.get("latchkey.store.type"))) {
+    if ("file".equals(place.get(StoreChoice.STORE))) {
       return Optional.of("an embedded store serves one application");
     }
     if (text(keyset, "template", own).isEmpty() != text(keyset, "template", other).isEmpty()) {

@@ -8,6 +8,7 @@ import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,7 +123,7 @@ public final class Deployments {
 
   /** The property that names a store for servers. */
   public static String property(ConfigurableEnvironment environment) {
-    return SecretStore.sealed.isUsedIn(environment) ? "latchkey.sealed-file" : "latchkey.vault.uri";
+    return SecretStore.sealed.isUsedIn(environment) ? "latchkey.sealed-file" : StoreChoice.VAULT;
   }
 
   Deployment target() {
@@ -269,7 +270,7 @@ public final class Deployments {
 
     /** A system property chooses the store only for this run of the command. */
     boolean hasStore() {
-      boolean isForThisRun = environment.getSystemProperties().containsKey("latchkey.store.type");
+      boolean isForThisRun = environment.getSystemProperties().containsKey(StoreChoice.STORE);
       return isServer()
           || Deployments.namesStore(
               isForThisRun ? Environments.onlyFiles(environment) : environment);
