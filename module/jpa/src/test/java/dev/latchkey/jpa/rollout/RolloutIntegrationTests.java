@@ -64,7 +64,7 @@ class RolloutIntegrationTests {
   void failsNoRequestOnPostgreSql() throws Exception {
     Schema schema = Database.POSTGRESQL.create();
     rollOutAndBack(
-        new Schema(schema.url() + "&autosave=conservative", schema.user()),
+        new Schema(schema.url() + "&prepareThreshold=0", schema.user()),
         Database.POSTGRESQL.create());
   }
 

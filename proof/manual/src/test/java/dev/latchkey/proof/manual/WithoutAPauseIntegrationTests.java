@@ -119,7 +119,7 @@ class WithoutAPauseIntegrationTests {
     server.variables.put(GuideReader.SECRET_ID, guide.secretId("prod").toString());
     project = new ExistingProject(laptop.directory);
     project.create(
-        postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "autosave=conservative");
+        postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "prepareThreshold=0");
     project.append(
         ExistingProject.RESOURCES + "application-prod.properties",
         "management.endpoints.web.exposure.include=rotation\n");

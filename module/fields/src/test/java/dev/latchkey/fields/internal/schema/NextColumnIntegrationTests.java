@@ -378,9 +378,9 @@ class NextColumnIntegrationTests extends JudgedTable {
   @Test
   void warnsOfPreparedQueriesWhenItAddsOrDropsTheColumn() throws SQLException {
     postgres(ON_POSTGRES);
-    assertThat(judge().script().effects()).anyMatch(it -> it.contains("autosave=conservative"));
+    assertThat(judge().script().effects()).anyMatch(it -> it.contains("prepareThreshold=0"));
     follow(judge());
-    assertThat(removal().script().effects()).anyMatch(it -> it.contains("autosave=conservative"));
+    assertThat(removal().script().effects()).anyMatch(it -> it.contains("prepareThreshold=0"));
   }
 
   /** psql continues after an error. */

@@ -41,8 +41,8 @@ final class PostgresDdl extends Ddl {
 
   /** Any change of the columns changes the result of {@code returning *}, as for generated IDs. */
   static final String STALE_PLANS =
-      "Without autosave=conservative in the JDBC URL, a prepared query can fail once on"
-          + " each open connection.";
+      "Without prepareThreshold=0 in the JDBC URL, a prepared query can fail once on"
+          + " each open connection. Keep that setting until the last migration.";
 
   PostgresDdl(Connection connection) {
     super(connection);

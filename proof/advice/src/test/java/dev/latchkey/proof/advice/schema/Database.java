@@ -33,7 +33,7 @@ public final class Database implements AutoCloseable {
       PostgresServer.shared().execute("create schema " + name);
       url =
           PostgresServer.shared().url()
-              + "?autosave=conservative&currentSchema="
+              + "?prepareThreshold=0&currentSchema="
               + name
               + (blueprint.has(Trait.UNTYPED_PARAMETERS) ? "&stringtype=unspecified" : "");
     } else {

@@ -195,7 +195,7 @@ class ReleasedSchemasIntegrationTests {
   private void create(String release) throws IOException {
     String schema = "s" + UUID.randomUUID().toString().replace("-", "");
     PostgresServer.shared().execute("create schema " + schema);
-    String url = PostgresServer.shared().url() + "?autosave=conservative&currentSchema=" + schema;
+    String url = PostgresServer.shared().url() + "?prepareThreshold=0&currentSchema=" + schema;
     jdbc = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
     jdbc.execute(new ClassPathResource(release + ".sql", getClass()).getContentAsString(UTF_8));
     project = home.resolve("shop");
