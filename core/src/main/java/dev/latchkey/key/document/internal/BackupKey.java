@@ -1,5 +1,9 @@
 package dev.latchkey.key.document.internal;
 
+import java.util.stream.IntStream;
+import java.util.Set;
+import com.google.crypto.tink.hybrid.HpkeParameters.KemId;
+import com.google.crypto.tink.hybrid.HpkeParameters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.HybridDecrypt;
@@ -47,6 +51,14 @@ public final class BackupKey {
   private static final Pattern OTHER_TYPE =
       Pattern.compile("\"SYMMETRIC\"|tink\\.(?:Jwt|Ecdsa|Ed25519|Rsa)");
 
+  /** The kinds of HPKE for which the JDK is enough. The command has no other provider. */
+  private static final Set<KemId> WITHOUT_PROVIDER =
+      Set.of(
+          KemId.DHKEM_X25519_HKDF_SHA256,
+          KemId.DHKEM_P256_HKDF_SHA256,
+          KemId.DHKEM_P384_HKDF_SHA384,
+          KemId.DHKEM_P521_HKDF_SHA512);
+
   private final KeysetHandle keys;
 
   private BackupKey(KeysetHandle keys) {
@@ -93,7 +105,9 @@ public final class BackupKey {
       KeysetHandle keys =
           TinkJsonProtoKeysetFormat.parseKeyset(
               json, RegistryConfiguration.get(), InsecureSecretKeyAccess.get());
-      HybridEncrypt ignored = TinkKeys.primitive(keys, HybridEncrypt.class);
+      if (!needsProvider(keys)) {
+        HybridEncrypt ignored = TinkKeys.primitive(keys, HybridEncrypt.class);
+      }
       return new BackupKey(keys);
     } catch (GeneralSecurityException | RuntimeException ex) { // its message may quote the key
       if (PART_OF_KEY.matcher(json).find() && !OTHER_TYPE.matcher(json).find()) {
@@ -104,6 +118,14 @@ public final class BackupKey {
       throw new LatchkeyException(
           source + " is not a key for backups", "Use a file that `latchkey backup keygen` wrote.");
     }
+  }
+
+  private static boolean needsProvider(KeysetHandle keys) {
+    return IntStream.range(0, keys.size())
+        .anyMatch(
+            i ->
+                keys.getAt(i).getKey().getParameters() instanceof HpkeParameters hpke
+                    && !WITHOUT_PROVIDER.contains(hpke.getKemId()));
   }
 
   private boolean isPrivate() {
@@ -150,6 +172,12 @@ public final class BackupKey {
 
   /** Returns the bytes of a backup file. */
   public byte[] seal(Backup backup) {
+    if (needsProvider(keys)) {
+      throw new LatchkeyException(
+          "Backup key %s needs a security provider, so `latchkey backup recover` could not open the file"
+              .formatted(id()),
+          "Generate a new pair with `latchkey backup keygen`, and configure its public key.");
+    }
     try {
       byte[] file =
           TinkKeys.primitive(keys, HybridEncrypt.class)
@@ -171,8 +199,7 @@ public final class BackupKey {
   public Backup open(byte[] file, String name) {
     requireSize(file, name, "Check that it is the right file.");
     try {
-      return BackupDocument.read(
-          TinkKeys.primitive(keys, HybridDecrypt.class).decrypt(file, CONTEXT), name);
+      return BackupDocument.read(decryption().decrypt(file, CONTEXT), name);
     } catch (GeneralSecurityException ex) {
       // a ciphertext of Tink begins with the byte 1 and the ID of its key
       long recipient =
@@ -187,6 +214,17 @@ public final class BackupKey {
               "%s is encrypted for key %s, but the private key is %s"
                   .formatted(name, recipient, id()),
               "Use the private key with that primaryKeyId. If you never had such a key, the file is damaged.");
+    }
+  }
+
+  private HybridDecrypt decryption() {
+    try {
+      return TinkKeys.primitive(keys, HybridDecrypt.class);
+    } catch (GeneralSecurityException ex) {
+      throw new LatchkeyException(
+          "Private key %s needs a security provider that this process lacks".formatted(id()),
+          "Keep the key, and open the file in a JVM that has the provider, such as Conscrypt. For new backups, generate a pair with `latchkey backup keygen`.",
+          ex);
     }
   }
 
