@@ -1,5 +1,9 @@
 package dev.latchkey.action.internal;
 
+import org.springframework.core.env.MapPropertySource;
+import java.util.UUID;
+import java.util.Map;
+import java.nio.file.Path;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
@@ -104,6 +108,7 @@ final class ActionLaunch {
     prepared = environment;
     ProcessPurpose.set(arguments.purpose(), environment);
     arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));
+    arguments.neededRows().ifPresent(keysets -> ProcessPurpose.limitRows(keysets, environment));
     application.setBannerMode(Banner.Mode.OFF);
     if (arguments.is(JarAction.DRILL)) {
       drill = DrillLaunch.begin(arguments, process, bootstrap, environment);
@@ -124,11 +129,7 @@ final class ActionLaunch {
     if (drill != null) {
       drill.prepare(context);
     }
-    if (arguments.leavesSchemaAlone()) {
-      schema = UntouchedSchema.protect(context);
-    }
-    SharedResources.protect(context);
-    QuartzSchedules.protect(context);
+    schema = protectInstances(context, /* isDrill= */ drill != null);
     context.getBeanFactory().addBeanPostProcessor(rejected);
     process.beforeExit(() -> closeParents(context));
     process.beforeExit(context.getBeanFactory()::destroySingletons);
@@ -143,6 +144,17 @@ final class ActionLaunch {
               AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME,
               new InsteadOfStarting(context));
         });
+  }
+
+  /** Keeps this process from what the running instances use: schema, schedules and PID file. */
+  static UntouchedSchema protectInstances(ConfigurableApplicationContext context, boolean isDrill) {
+    Path pid = Path.of(System.getProperty("java.io.tmpdir"), "latchkey-" + UUID.randomUUID() + ".pid");
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("latchkeyAction", Map.of("spring.pid.file", pid.toString())));
+    QuartzSchedules.protect(context);
+    return UntouchedSchema.protect(context, isDrill);
   }
 
   /** A parent may hold leases too, and Spring Cloud's bootstrap context has no shutdown hook. */

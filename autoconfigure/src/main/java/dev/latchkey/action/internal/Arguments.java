@@ -299,13 +299,17 @@ final class Arguments {
         : Purpose.INSPECTION;
   }
 
-  /** Returns whether the action changes no key and no row, and so needs no migration. */
-  boolean leavesSchemaAlone() {
-    return !is(JarAction.DRILL)
-        && (purpose() == Purpose.INSPECTION
-            || is(KeyAction.FORGET, KeyAction.REWRAP, KeyAction.PAUSE)
-            || options.containsKey(Option.SECRET)
-            || options.containsKey(Option.CERTIFICATE));
+  /** Returns the keysets whose rows the action reads or writes; empty if it needs those of all. */
+  Optional<List<String>> neededRows() {
+    boolean usesRows =
+        action instanceof JarAction
+            || is(
+                KeyAction.REENCRYPT,
+                KeyAction.DECRYPT,
+                KeyAction.COUNT,
+                KeyAction.SCHEDULE_DESTROY,
+                KeyAction.DESTROY);
+    return usesRows ? name().map(List::of) : Optional.of(List.of());
   }
 
   /** Returns whether the result is a text for another program, to which no note may be added. */

@@ -59,9 +59,7 @@ final class TrainingLaunch implements BeanPostProcessor {
     if (isEnabled) {
       logger.info(
           "Training run: Latchkey keeps keys in memory, invents secrets, and skips migrations");
-      UntouchedSchema.protect(context);
-      SharedResources.protect(context);
-      QuartzSchedules.protect(context);
+      ActionLaunch.protectInstances(context, /* isDrill= */ false);
       context.getBeanFactory().addBeanPostProcessor(this);
       context.addBeanFactoryPostProcessor(_ -> replaceH2File(context.getEnvironment()));
     }

@@ -6,9 +6,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -22,18 +23,27 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Keeps an action that changes no key and no row from migrating or validating a database, since its
- * jar may be newer than the deployed application. A database in memory still gets its schema.
+ * Decides what an action or a training run may do to a schema. Its jar may be newer than the
+ * deployed application, so it neither migrates nor validates a database, except in development, in
+ * memory, and in a drill. Even there, it wipes no table that an instance may use.
  *
  * <p>This class changes the beans of the tools instead of their properties. That also covers the
  * beans that an application defines itself, and keeps those that it injects.
  */
 final class UntouchedSchema implements BeanPostProcessor {
+
+  private static final String HIBERNATE =
+      "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
+
+  private static final List<String> DDL_AUTO =
+      List.of("hibernate.hbm2ddl.auto", "jakarta.persistence.schema-generation.database.action");
+
+  private static final Set<String> WIPING =
+      Set.of("create", "create-drop", "drop", "drop-and-create", "truncate");
 
   private static final String FLYWAY = "org.flywaydb.core.Flyway";
 
@@ -53,23 +63,32 @@ final class UntouchedSchema implements BeanPostProcessor {
           "spring.integration.jdbc.initialize-schema",
           "spring.session.jdbc.initialize-schema");
 
+  /** The properties that enable SQL scripts, which often drop their tables first. */
+  private static final List<String> SCRIPTS =
+      List.of("spring.sql.init.mode", "spring.quartz.jdbc.initialize-schema");
+
   private static final String MONGO_INDEXES = "spring.data.mongodb.auto-index-creation";
 
   private final Set<String> skipped = new ConcurrentSkipListSet<>();
   private final ConfigurableApplicationContext context;
+  private final boolean mayMigrate;
 
-  private UntouchedSchema(ConfigurableApplicationContext context) {
+  private UntouchedSchema(ConfigurableApplicationContext context, boolean mayMigrate) {
     this.context = context;
+    this.mayMigrate = mayMigrate;
   }
 
-  /** Protects the databases of a context, unless it runs in development. */
-  static UntouchedSchema protect(ConfigurableApplicationContext context) {
-    UntouchedSchema schema = new UntouchedSchema(context);
-    if (!ProcessKind.usesDevelopersStore(context.getEnvironment())) {
-      context.getBeanFactory().addBeanPostProcessor(schema);
-      schema.overrideProperties(); // a lookup can open the store before any bean exists
-      context.addBeanFactoryPostProcessor(beans -> schema.overrideProperties());
-    }
+  /** Protects the databases of a context. A drill has a copy, which it may migrate. */
+  static UntouchedSchema protect(ConfigurableApplicationContext context, boolean isDrill) {
+    UntouchedSchema schema =
+        new UntouchedSchema(context, isDrill || ProcessKind.usesDevelopersStore(context.getEnvironment()));
+    context.getBeanFactory().addBeanPostProcessor(schema);
+    schema.skipTables(); // a lookup can open the store before any bean exists
+    context.addBeanFactoryPostProcessor(
+        _ -> { // when all property sources are known
+          schema.skipTables();
+          SCRIPTS.forEach(schema::limitToMemory);
+        });
     return schema;
   }
 
@@ -82,19 +101,28 @@ final class UntouchedSchema implements BeanPostProcessor {
                 .formatted(String.join(" and ", skipped)));
   }
 
-  private void overrideProperties() {
-    ConfigurableEnvironment environment = context.getEnvironment();
-    Map<String, Object> overrides =
-        new HashMap<>(SharedResources.onlyEmbedded(TABLES, environment));
-    if (environment.getProperty(MONGO_INDEXES, Boolean.class, false)) {
-      overrides.put(MONGO_INDEXES, "false");
+  private void skipTables() {
+    if (mayMigrate) {
+      return;
+    }
+    TABLES.forEach(this::limitToMemory);
+    if (context.getEnvironment().getProperty(MONGO_INDEXES, Boolean.class, false)) {
+      override(MONGO_INDEXES, "false");
       skip("the creation of MongoDB's indexes");
     }
-    if (!overrides.isEmpty()) {
-      environment
-          .getPropertySources()
-          .addFirst(new MapPropertySource("latchkeySchema:" + overrides.keySet(), overrides));
+  }
+
+  private void limitToMemory(String mode) {
+    if ("always".equalsIgnoreCase(context.getEnvironment().getProperty(mode, "").strip())) {
+      override(mode, "embedded");
     }
+  }
+
+  private void override(String property, String value) {
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("latchkeySchema:" + property, Map.of(property, value)));
   }
 
   @Override
@@ -106,7 +134,7 @@ final class UntouchedSchema implements BeanPostProcessor {
       skipInitMethod(bean, name);
     } else if (LIQUIBASE.stream().anyMatch(type -> isA(type, bean))) {
       skipLiquibase(bean);
-    } else if (isA(SharedResources.FACTORY_BEAN, bean)) {
+    } else if (isA(HIBERNATE, bean)) {
       skipHibernate(new BeanWrapperImpl(bean));
     }
     return bean;
@@ -162,6 +190,7 @@ final class UntouchedSchema implements BeanPostProcessor {
 
   private void skipLiquibase(Object liquibase) {
     DirectFieldAccessor fields = new DirectFieldAccessor(liquibase);
+    fields.setPropertyValue("dropFirst", false);
     if (Boolean.TRUE.equals(fields.getPropertyValue("shouldRun"))
         && skips("Liquibase", fields.getPropertyValue("dataSource"))) {
       fields.setPropertyValue("shouldRun", false);
@@ -171,22 +200,25 @@ final class UntouchedSchema implements BeanPostProcessor {
   /** The vendor adapter adds the setting of {@code generate-ddl} if the factory has none. */
   private void skipHibernate(BeanWrapperImpl factory) {
     boolean hasAdapter = factory.getPropertyValue("jpaVendorAdapter") != null;
-    for (String setting : SharedResources.SCHEMA_SETTINGS) {
+    for (String setting : DDL_AUTO) {
       String path = "jpaPropertyMap[%s]".formatted(setting);
       Object value = factory.getPropertyValue(path);
       if (value == null && hasAdapter) {
         value = factory.getPropertyValue("jpaVendorAdapter." + path);
       }
-      if (value != null
-          && !value.toString().equalsIgnoreCase("none")
+      String action =
+          Objects.toString(value, "none").strip().toLowerCase(Locale.ROOT).replace('_', '-');
+      if (!action.equals("none")
           && skips("Hibernate's ddl-auto", factory.getPropertyValue("dataSource"))) {
         factory.setPropertyValue(path, "none");
+      } else if (WIPING.contains(action)) {
+        factory.setPropertyValue(path, "update");
       }
     }
   }
 
   private boolean skips(String tool, @Nullable Object database) {
-    if (database instanceof DataSource source && isInMemory(source)) {
+    if (mayMigrate || (database instanceof DataSource source && isInMemory(source))) {
       return false;
     }
     skip(tool);

@@ -1,5 +1,7 @@
 package dev.latchkey.property.internal;
 
+import java.util.stream.Stream;
+import java.util.List;
 import dev.latchkey.internal.Purpose;
 import java.util.Map;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -9,6 +11,7 @@ import org.springframework.core.env.MapPropertySource;
 public final class ProcessPurpose {
 
   private static final String SOURCE = "latchkeyPurpose:";
+  private static final String ROWS = SOURCE + "rows:";
 
   /** What an action does beyond its purpose. */
   public enum Trait {
@@ -28,6 +31,18 @@ public final class ProcessPurpose {
 
   public static boolean has(Trait trait, ConfigurableEnvironment environment) {
     return environment.getPropertySources().contains(SOURCE + trait);
+  }
+
+  /** Notes that an action needs only the rows of these keysets. */
+  public static void limitRows(List<String> keysets, ConfigurableEnvironment environment) {
+    Stream.concat(Stream.of(ROWS), keysets.stream().map(ROWS::concat))
+        .forEach(it -> environment.getPropertySources().addLast(new MapPropertySource(it, Map.of())));
+  }
+
+  /** Returns whether the process needs the rows of a keyset, whose tables then have to fit. */
+  public static boolean needsRowsOf(String keyset, ConfigurableEnvironment environment) {
+    return !environment.getPropertySources().contains(ROWS)
+        || environment.getPropertySources().contains(ROWS + keyset);
   }
 
   /** Adds an empty property source. Only its name counts, since libraries wrap property sources. */

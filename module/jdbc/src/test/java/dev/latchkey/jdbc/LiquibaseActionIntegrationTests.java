@@ -26,7 +26,7 @@ final class LiquibaseActionIntegrationTests {
   }
 
   @Test
-  void migratesOnlyForAChangeAndNeverDrops(@TempDir Path directory) throws Exception {
+  void migratesOnlyInDevelopmentAndNeverDrops(@TempDir Path directory) throws Exception {
     String url = "jdbc:h2:" + directory.resolve("shop");
     JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
     database.execute("create table orders (id int)");
@@ -45,9 +45,15 @@ final class LiquibaseActionIntegrationTests {
     assertThat(act(directory, settings, "--latchkey.action=status").exitsWith(0))
         .contains("it has skipped Liquibase");
 
+    act(directory, settings, "--latchkey.action=reencrypt", "--latchkey.keyset=none").exitsWith(2);
+
     assertThat(tables(database)).contains("ORDERS").doesNotContain("DATABASECHANGELOG");
 
-    act(directory, settings, "--latchkey.action=reencrypt", "--latchkey.keyset=none").exitsWith(2);
+    List<String> development = new ArrayList<>(settings.subList(0, settings.size() - 2));
+    development.add("--latchkey.store.type=file");
+    development.add("--latchkey.store.file.directory=" + directory.resolve("store"));
+    development.add("--latchkey.store.file.key=" + directory.resolve("store.key"));
+    act(directory, development, "--latchkey.action=status").exitsWith(0);
 
     assertThat(tables(database)).contains("ORDERS", "DATABASECHANGELOG");
 

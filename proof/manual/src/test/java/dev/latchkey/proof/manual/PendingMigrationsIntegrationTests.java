@@ -1,5 +1,9 @@
 package dev.latchkey.proof.manual;
 
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.annotation.RotatingKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.action.internal.ActionRun;
@@ -48,7 +52,7 @@ class PendingMigrationsIntegrationTests {
   }
 
   @Test
-  void migratesOnlyForAnActionThatChangesKeysOrRows() throws IOException {
+  void migratesForNoAction() throws IOException {
     deploy();
     addFlyway();
     List<String> deployed = columns();
@@ -56,11 +60,40 @@ class PendingMigrationsIntegrationTests {
     assertThat(shop.act("status").exitingWith(0))
         .contains(NOTE + ", so it has skipped Flyway and Hibernate's ddl-auto.");
     assertThat(shop.act("pause", "--latchkey.format=json").out()).contains("\"notes\"", NOTE);
+    assertThat(shop.act("rotate", "--latchkey.keyset=tokens", "--latchkey.force=true").exitingWith(0))
+        .contains(NOTE);
+    assertThat(shop.act("reencrypt", "--latchkey.keyset=customers").exitingWith(0)).contains(NOTE);
     assertThat(columns()).isEqualTo(deployed);
 
-    assertThat(shop.act("rotate", "--latchkey.keyset=tokens", "--latchkey.force=true").out())
-        .doesNotContain(NOTE);
+    shop.start().close();
     assertThat(columns()).contains("pending.id");
+  }
+
+  @Test
+  void refusesOnlyAnActionOnRowsWhoseOwnTableDoesNotFit() throws IOException {
+    shop.configure("latchkey.keysets.notes.template=AES256_GCM");
+    shop.sources.add(Notes.class);
+    shop.sql.execute("create table note (id bigint primary key, body bytea)");
+    deploy();
+    shop.sql.execute("alter table customer drop email_index");
+    List<String> older = columns();
+
+    for (String keyset : List.of("customers", "customers-index")) {
+      assertThat(shop.act("reencrypt", "--latchkey.keyset=" + keyset).exitingWith(1))
+          .contains("email_index is missing");
+    }
+    assertThat(shop.act("compromise", "--latchkey.keyset=customers", "--latchkey.force=true").out())
+        .contains("compromised");
+    shop.act("compromise", "--latchkey.keyset=notes", "--latchkey.force=true").exitingWith(0);
+    assertThat(shop.act("reencrypt", "--latchkey.keyset=notes").exitingWith(0)).contains("is complete");
+    assertThat(columns()).isEqualTo(older);
+  }
+
+  static class Notes {
+    @Bean
+    Reencryption<Long> bodies(@RotatingKey("notes") Reencryptor keys, DataSource database) {
+      return Reencryption.of(keys, JdbcColumn.of(database, "note", "id", Long.class, "body"));
+    }
   }
 
   @Test

@@ -82,7 +82,17 @@ public final class EncryptedColumns {
         beans.getBean(ConfigurableEnvironment.class));
     boolean hasTenants = beans.getBeanProvider(Tenants.class).stream().findAny().isPresent();
     databases.forEach(
-        each -> StartupChecks.checkFirstRows(each.readable, each.database, hasTenants));
+        each ->
+            StartupChecks.checkFirstRows(
+                each.readable.stream().filter(this::isNeeded).toList(), each.database, hasTenants));
+  }
+
+  /** An action is not refused for the tables of other keysets, since its jar may be newer. */
+  private boolean isNeeded(AttributeColumn column) {
+    ConfigurableEnvironment environment = beans.getBean(ConfigurableEnvironment.class);
+    return KeySample.of(column)
+        .flatMap(each -> each.keysets().stream())
+        .anyMatch(keyset -> ProcessPurpose.needsRowsOf(keyset, environment));
   }
 
   /** Returns the jobs of the columns so far. Later columns hand in their jobs themselves. */
@@ -157,7 +167,7 @@ public final class EncryptedColumns {
     private Map<GuardedTable, Verdict> judge() {
       return guards.isEmpty()
           ? Map.of()
-          : StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class));
+          : StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class), EncryptedColumns.this::isNeeded);
     }
 
     /** Also fails for a unique key that compares ciphertexts, unless its column is deployed. */

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.watch;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -41,11 +42,12 @@ public final class StartupChecks {
    * Lets each table be judged. The columns also keep what they learn for their writes.
    *
    * @param problems receives the findings that do not fail startup
+   * @param isNeeded selects the columns whose tables can fail startup
    * @return the tables with a unique key that compares ciphertexts, for {@link FirstDeployment}
    * @throws LatchkeyException with the statements for all tables that cannot be written
    */
   static Map<GuardedTable, Verdict> checkDefinitions(
-      List<ColumnGuard> columns, DataSource database, TableProblems problems) {
+      List<ColumnGuard> columns, DataSource database, TableProblems problems, Predicate<AttributeColumn> isNeeded) {
     Map<GuardedTable, Verdict> unguarded = new LinkedHashMap<>();
     List<Verdict> refused = new ArrayList<>();
     List<GuardedTable> tables = GuardedTable.of(columns);
@@ -58,7 +60,8 @@ public final class StartupChecks {
             column.learn(connection);
           }
           Verdict verdict = table.judge(connection);
-          if (verdict.findings().stream().anyMatch(it -> it.weight() == Weight.FATAL)) {
+          if (verdict.findings().stream().anyMatch(it -> it.weight() == Weight.FATAL)
+              && table.columns().stream().map(ColumnGuard::column).anyMatch(isNeeded)) {
             // the statements of step 1 depend on each other, and those of step 3 on them
             refused.add(
                 verdict.only(it -> it.weight() == Weight.FATAL || it.step() == Step.PREPARE));
