@@ -1,5 +1,8 @@
 package dev.latchkey.reencryption;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.Reencryptor;
@@ -55,9 +58,11 @@ public final class Reencryption<I> implements KeyReferences {
   private final @Nullable I position;
   private final Consumer<? super Progress<I>> listener;
   private final @Nullable Reencryption<?> first;
+  private final List<String> triggers;
+  private final Registration registration;
 
   /** Shared with the instances that options return, since they cover the same data. */
-  private final List<Runnable> afterRun;
+  private record Registration(List<Runnable> afterRun, AtomicReference<@Nullable TriggerFacts> triggers) {}
 
   private Reencryption(
       Reencryptor reencryptor,
@@ -66,14 +71,16 @@ public final class Reencryption<I> implements KeyReferences {
       @Nullable I position,
       Consumer<? super Progress<I>> listener,
       @Nullable Reencryption<?> first,
-      List<Runnable> afterRun) {
+      List<String> triggers,
+      Registration registration) {
     this.reencryptor = reencryptor;
     this.source = source;
     this.batch = batch;
     this.position = position;
     this.listener = listener;
     this.first = first;
-    this.afterRun = afterRun;
+    this.triggers = triggers;
+    this.registration = registration;
   }
 
   /** Re-encrypts ciphertexts of a keyset. */
@@ -85,7 +92,8 @@ public final class Reencryption<I> implements KeyReferences {
         null,
         NO_LISTENER,
         null,
-        new CopyOnWriteArrayList<>());
+        List.of(),
+        new Registration(new CopyOnWriteArrayList<>(), new AtomicReference<>()));
   }
 
   /**
@@ -96,7 +104,7 @@ public final class Reencryption<I> implements KeyReferences {
     if (size < 1) {
       throw new IllegalArgumentException("Batch size " + size);
     }
-    return new Reencryption<>(reencryptor, source, size, position, listener, first, afterRun);
+    return new Reencryption<>(reencryptor, source, size, position, listener, first, triggers, registration);
   }
 
   /**
@@ -105,7 +113,7 @@ public final class Reencryption<I> implements KeyReferences {
    * @param done the {@linkplain Progress#position() position} of an earlier run, or null for all
    */
   public Reencryption<I> startingAfter(@Nullable I done) {
-    return new Reencryption<>(reencryptor, source, batch, done, listener, first, afterRun);
+    return new Reencryption<>(reencryptor, source, batch, done, listener, first, triggers, registration);
   }
 
   /**
@@ -113,7 +121,7 @@ public final class Reencryption<I> implements KeyReferences {
    * ends the run.
    */
   public Reencryption<I> onProgress(Consumer<? super Progress<I>> notified) {
-    return new Reencryption<>(reencryptor, source, batch, position, notified, first, afterRun);
+    return new Reencryption<>(reencryptor, source, batch, position, notified, first, triggers, registration);
   }
 
   /**
@@ -121,7 +129,22 @@ public final class Reencryption<I> implements KeyReferences {
    * index: a search misses rows without one. {@link #run} does not include it.
    */
   public Reencryption<I> after(Reencryption<?> other) {
-    return new Reencryption<>(reencryptor, source, batch, position, listener, other, afterRun);
+    return new Reencryption<>(reencryptor, source, batch, position, listener, other, triggers, registration);
+  }
+
+  /**
+   * Lets these update triggers fire for each row. A bean also allows the triggers in {@code
+   * latchkey.reencryption.allowed-triggers}.
+   *
+   * @param names {@code none} states that the table has no trigger that Latchkey cannot see
+   */
+  public Reencryption<I> withAllowedTriggers(List<String> names) {
+    List<String> all = Stream.concat(triggers.stream(), names.stream()).toList();
+    return new Reencryption<>(reencryptor, source, batch, position, listener, first, all, registration);
+  }
+
+  List<String> allowedTriggers() {
+    return triggers;
   }
 
   /** The same data with the application's tenants, unless its column declares its own. */
@@ -133,7 +156,7 @@ public final class Reencryption<I> implements KeyReferences {
         position,
         listener,
         first == null ? null : first.withDefaultTenants(tenants),
-        afterRun);
+        triggers, registration);
   }
 
   /**
@@ -158,7 +181,8 @@ public final class Reencryption<I> implements KeyReferences {
    * <p>With {@link Tenants}, it visits all of them from the beginning, and has no position.
    *
    * @throws LatchkeyException if ciphertexts cannot be read or written, or if some may be hidden;
-   *     earlier batches, and all visible ciphertexts, are written
+   *     earlier batches, and all visible ciphertexts, are written. Also before the first write, if
+   *     that would fire an update trigger that is not {@linkplain #withAllowedTriggers allowed}
    */
   public Progress<I> run() {
     return run(failure -> {});
@@ -173,11 +197,20 @@ public final class Reencryption<I> implements KeyReferences {
     boolean hasTenants = hasTenants();
     Progress<I> sum = new Progress<>(null, true, 0, 0, 0, 0, Map.of());
     LatchkeyException hidden = null;
-    for (Rows<I> rows : rows()) {
-      Rows<I> reviewed = new RunGates(() -> false).reviewed(rows, decrypts());
+    List<Part<I>> parts = rows().stream().map(it -> new Part<>(this, it, it.what())).toList();
+    RunHolds holds = holds();
+    holds.examine(parts.stream().map(List::<Part<?>>of).toList(), _ -> false);
+    for (Part<I> part : parts) {
+      Rows<I> reviewed = new RunGates(() -> false).reviewed(part.rows(), decrypts());
       Progress<I> before = sum;
       UnaryOperator<Progress<I>> total = more -> hasTenants ? before.plus(more) : more;
       Run<I> run = new Run<>(reencryptor, reviewed, hasTenants ? null : position, failures);
+      try {
+        holds.require(List.of(part));
+        holds.leftIn(part, List.of(part)).ifPresent(run::leave);
+      } catch (RuntimeException ex) { // without a tenant, there may be no connection
+        throw Objects.requireNonNullElse(run.hidden(), ex);
+      }
       hidden = hidden == null ? run.hidden() : hidden;
       sum = total.apply(run.toEnd(batch, more -> listener.accept(total.apply(more))));
       if (!sum.complete()) {
@@ -187,13 +220,30 @@ public final class Reencryption<I> implements KeyReferences {
     if (hidden != null) {
       throw hidden;
     }
-    afterRun.forEach(Runnable::run);
+    registration.afterRun.forEach(Runnable::run);
     return sum;
+  }
+
+  private RunHolds holds() {
+    if (decrypts() || column().isEmpty()) {
+      return RunHolds.NONE;
+    }
+    TriggerFacts facts = registration.triggers.get();
+    if (facts == null) {
+      facts = new TriggerFacts(new AllowedTriggers(triggers), null, List.of(), List.of(this));
+    }
+    facts.forget();
+    return new TriggerHolds(facts, /* hasExceptions= */ true, () -> false);
+  }
+
+  /** Lets {@link #run} judge triggers as the application's other runs do. */
+  void stopFor(TriggerFacts facts) {
+    registration.triggers.set(facts);
   }
 
   /** Adds a listener of the complete runs that the application starts with {@link #run}. */
   void afterRun(Runnable notified) {
-    afterRun.add(notified);
+    registration.afterRun.add(notified);
   }
 
   /** The ciphertexts of each tenant that exists now; without tenants, all of them. */
@@ -321,7 +371,7 @@ public final class Reencryption<I> implements KeyReferences {
         null,
         NO_LISTENER,
         null,
-        afterRun);
+        triggers, registration);
   }
 
   String table() {

@@ -32,8 +32,8 @@ import org.springframework.core.env.Environment;
 public final class ReencryptionAutoConfiguration {
 
   @Bean
-  static TenantsPostProcessor latchkeyTenantsPostProcessor(ObjectProvider<Tenants> tenants) {
-    return new TenantsPostProcessor(tenants);
+  static DefaultsPostProcessor latchkeyReencryptionDefaults(ObjectProvider<Tenants> tenants, Environment environment) {
+    return new DefaultsPostProcessor(tenants, environment);
   }
 
   @Bean
@@ -83,13 +83,13 @@ public final class ReencryptionAutoConfiguration {
     return declared;
   }
 
-  /** Applies the {@link Tenants} bean to {@link Reencryption} beans, wherever they are injected. */
-  record TenantsPostProcessor(ObjectProvider<Tenants> tenants) implements BeanPostProcessor {
+  /** Applies the tenants and the allowed triggers to {@link Reencryption} beans. */
+  record DefaultsPostProcessor(ObjectProvider<Tenants> tenants, Environment environment) implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
       return bean instanceof Reencryption<?> data
-          ? data.withDefaultTenants(tenants::getIfAvailable)
+          ? data.withDefaultTenants(tenants::getIfAvailable).withAllowedTriggers(AllowedTriggers.in(environment).names())
           : bean;
     }
   }

@@ -154,6 +154,11 @@ final class ReencryptionJobs
         .owned(data.keyset())
         .ifPresent(owner -> owner.data().ask().together(CountsByTable::new));
     rotation.owned(data.keyset()).ifPresent(owner -> addDatabase(data, owner));
+    rotation.owned(data.keyset()).ifPresent(owner -> data.stopFor(triggersOf(owner)));
+  }
+
+  private TriggerFacts triggersOf(KeysetOwner owner) {
+    return new TriggerFacts(allowedTriggers, owner.data(), counters, registered);
   }
 
   /** Keysets in a database or a directory are copied with their rows, and then are not shared. */
@@ -199,7 +204,7 @@ final class ReencryptionJobs
             interval,
             Clock.systemUTC());
     job.onEnd(this::runEnded);
-    job.stopFor(new TriggerFacts(allowedTriggers, keys, counters, registered));
+    job.stopFor(triggersOf(owner));
     owner.data().reencryptWith(job);
     jobs.add(job);
     if (running) {

@@ -163,8 +163,13 @@ final class ReencryptionWork implements Runnable {
   /** Hidden rows and tables that fail do not hold up the others, but the work is not complete. */
   private boolean runAll(List<Part<?>> parts) throws Exception {
     Position reached = failed.start();
+    SharedRows shared = new SharedRows(parts);
     if (reached != null && !parts.isEmpty() && reached.equals(allVisibleDone())) {
-      parts.forEach(each -> each.rows().hidden("read").ifPresent(ReencryptionWork::stillHidden));
+      for (Part<?> each : parts) {
+        each.rows().hidden("read")
+            .or(() -> holds.leftIn(each, shared.inTableOf(each)).map(RunHolds.Left::reason))
+            .ifPresent(ReencryptionWork::stillHidden);
+      }
     }
     int last =
         reached == null ? -1 : parts.stream().map(Part::name).toList().indexOf(reached.data());
@@ -173,7 +178,6 @@ final class ReencryptionWork implements Runnable {
       doneBefore = 0;
       failed = new FailedParts(null);
     }
-    SharedRows shared = new SharedRows(parts);
     holds.examine(
         parts.stream()
             .skip(Math.max(0, last))
@@ -270,6 +274,8 @@ final class ReencryptionWork implements Runnable {
             ? shared.pass(part, column, run, gates, finished.keySet())
             : List.of();
     List<Member<I>> later = members.stream().skip(1).toList();
+    holds.leftIn(part, shared.inTableOf(part)).ifPresent(run::leave);
+    later.forEach(it -> holds.leftIn(it.part, shared.inTableOf(part)).ifPresent(it.run::leave));
     // a trigger may change rows that the pass has left behind, so a second pass checks them
     Predicate<Member<I>> isLast =
         it -> after == null && (List.of().equals(triggers) || writtenEarlier.containsKey(it.part));

@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import java.util.function.Predicate;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
@@ -32,11 +33,12 @@ final class Run<I> {
 
   private final Reencryptor reencryptor;
   private final Rows<I> rows;
-  private final @Nullable LatchkeyException hidden;
-  private final FailedRows<I> failed;
+    private final FailedRows<I> failed;
   private final Map<Long, Long> found = new HashMap<>();
   private final boolean isWhole;
   private final long startedAt = System.nanoTime();
+  private @Nullable LatchkeyException hidden;
+  private Predicate<StoredRow<?>> isLeft = _ -> false;
   private @Nullable I position;
   private @Nullable I taken;
   private long read;
@@ -61,6 +63,12 @@ final class Run<I> {
   /** Why there may be more rows than this run reaches, or null. */
   @Nullable LatchkeyException hidden() {
     return hidden;
+  }
+
+  /** Makes this run pass over some rows, as if they were hidden. */
+  void leave(RunHolds.Left left) {
+    isLeft = left.rows();
+    hidden = hidden == null ? left.reason() : hidden;
   }
 
   /**
@@ -173,7 +181,7 @@ final class Run<I> {
   }
 
   private Opened open(StoredRow<I> row) {
-    if (row.isObsolete() || row.failure() != null || !reencryptor.needsReencryption(row.bytes())) {
+    if (isLeft.test(row) || row.isObsolete() || row.failure() != null || !reencryptor.needsReencryption(row.bytes())) {
       return row::bytes;
     }
     try {
@@ -202,6 +210,9 @@ final class Run<I> {
       taken = row.id();
       try {
         byte[] bytes = opened.next().replacement();
+        if (isLeft.test(row)) {
+          continue;
+        }
         if (row.isObsolete()) {
           if (row.stored() != null) {
             changes.add(new Change<>(row, null));

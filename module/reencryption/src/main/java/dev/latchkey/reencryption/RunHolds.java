@@ -1,10 +1,16 @@
 package dev.latchkey.reencryption;
 
+import java.util.Optional;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.LatchkeyException;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Keeps one attempt of a run from the tables that it must leave as they are. */
 interface RunHolds {
+
+  /** The rows that a pass leaves as they are, and why the run is then not complete. */
+  record Left(Predicate<StoredRow<?>> rows, LatchkeyException reason) {}
 
   /** Holds no table back. */
   RunHolds NONE = new RunHolds() {};
@@ -14,14 +20,19 @@ interface RunHolds {
    *
    * @param tables the parts of each table and tenant that the attempt has yet to visit
    * @param isUnderWay whether an earlier attempt has begun the work that includes a table
-   * @throws dev.latchkey.LatchkeyException if the run must not write at all
+   * @throws LatchkeyException if the run must not write at all
    */
   default void examine(List<List<Part<?>>> tables, Predicate<List<Part<?>>> isUnderWay) {}
 
   /**
    * Admits a pass through a table.
    *
-   * @throws dev.latchkey.LatchkeyException if the run must leave this table
+   * @throws LatchkeyException if the run must leave this table
    */
   default void require(List<Part<?>> table) {}
+
+  /** Returns the rows of a part that the pass through its table must leave. */
+  default Optional<Left> leftIn(Part<?> part, List<Part<?>> table) {
+    return Optional.empty();
+  }
 }

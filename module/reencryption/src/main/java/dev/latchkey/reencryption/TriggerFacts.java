@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import org.jspecify.annotations.Nullable;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
@@ -33,7 +34,7 @@ final class TriggerFacts {
   private record Question(String part, Content content, long key) {}
 
   private final AllowedTriggers allowed;
-  private final DataReencryption.Keyset keyset;
+  private final DataReencryption.@Nullable Keyset keyset;
   private final List<ColumnCounter> counters;
   private final List<Reencryption<?>> registered;
   private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
@@ -41,11 +42,12 @@ final class TriggerFacts {
   /**
    * Creates the facts for the runs of one keyset.
    *
+   * @param keyset null for data that the application has not registered
    * @param registered the data of all keysets, whose runs a trigger has to skip alike
    */
   TriggerFacts(
       AllowedTriggers allowed,
-      DataReencryption.Keyset keyset,
+      DataReencryption.@Nullable Keyset keyset,
       List<ColumnCounter> counters,
       List<Reencryption<?>> registered) {
     this.allowed = allowed;
@@ -58,6 +60,19 @@ final class TriggerFacts {
     return allowed;
   }
 
+  /** Returns what is undecided about a part whose catalog cannot be read. */
+  List<Undecided> unseen(Part<?> part) {
+    return allowedFor(part).unseen(part.data().table());
+  }
+
+  private AllowedTriggers allowedFor(Part<?> part) {
+    return allowed.plus(part.data().allowedTriggers());
+  }
+
+  boolean isRegistered() {
+    return keyset != null;
+  }
+
   /** Returns the triggers that the updates of a part would fire, and that are not allowed. */
   List<Undecided> undecided(Part<?> part) {
     Column<?> column = columnOf(part);
@@ -67,7 +82,7 @@ final class TriggerFacts {
     List<String> migrated = columnsOf(table, Reencryption::writesPlaintext);
     return column.query(
         "inspected",
-        it -> allowed.undecided(it, table, column.sql().column(), rewritten, migrated));
+        it -> allowedFor(part).undecided(it, table, column.sql().column(), rewritten, migrated));
   }
 
   private static Column<?> columnOf(Part<?> part) {
@@ -86,20 +101,20 @@ final class TriggerFacts {
   }
 
   boolean followsCompromise() {
-    return keyset.mayUseCompromisedKey();
+    return keyset != null && keyset.mayUseCompromisedKey();
   }
 
   /** Returns whether searches or a unique constraint would gain from new values in a part. */
   boolean isAwaited(Part<?> part) {
     String name = part.data().what();
-    return keyset.searchesMissOlderRows()
+    return keyset != null && (keyset.searchesMissOlderRows()
         || keyset.uniqueColumns().containsKey(name)
-        || counters.stream().anyMatch(each -> each.isAwaited(name));
+        || counters.stream().anyMatch(each -> each.isAwaited(name)));
   }
 
   /** Returns whether a part has such a row that needs a new value. Reads up to the first one. */
   boolean changes(Part<?> part, Content content, BooleanSupplier isStopped) {
-    Optional<Predicate<StoredRow<?>>> plaintext = plaintextIn(columnOf(part).sql());
+    Optional<Predicate<StoredRow<?>>> plaintext = plaintextIn(part);
     if (content == Content.PLAINTEXT && plaintext.isEmpty()) {
       return false;
     }
@@ -116,7 +131,8 @@ final class TriggerFacts {
   }
 
   /** Returns the test for plaintext in a column, or in its source; empty if that refuses it. */
-  private Optional<Predicate<StoredRow<?>>> plaintextIn(JdbcColumnSql<?> column) {
+  Optional<Predicate<StoredRow<?>>> plaintextIn(Part<?> part) {
+    JdbcColumnSql<?> column = columnOf(part).sql();
     return registered.stream()
         .filter(Reencryption::acceptsPlaintext)
         .filter(

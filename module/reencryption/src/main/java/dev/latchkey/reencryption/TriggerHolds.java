@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption;
 
+import java.util.Optional;
+import java.util.HashMap;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.TriggerFacts.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
@@ -22,6 +24,8 @@ import org.slf4j.LoggerFactory;
  * under way, or while searches or a unique constraint wait for the index of encrypted rows. A run
  * writes its urgent tables, unless a trigger would see plaintext, and leaves only the others. A run
  * for {@link MissedRows} has no urgent tables, since no operator has asked for it.
+ *
+ * <p>Triggers that Latchkey cannot see hold back only plaintext rows, and none after a compromise.
  */
 final class TriggerHolds implements RunHolds {
 
@@ -34,11 +38,13 @@ final class TriggerHolds implements RunHolds {
   /** The triggers that hold back each table that has been judged; empty if none does. */
   private final Map<List<Part<?>>, List<Undecided>> judged = new LinkedHashMap<>();
 
+  private final Map<Part<?>, List<Undecided>> catalog = new HashMap<>();
+
   private Predicate<List<Part<?>>> isUnderWay = table -> false;
 
-  TriggerHolds(TriggerFacts facts, JobState run, BooleanSupplier isStopped) {
+  TriggerHolds(TriggerFacts facts, boolean hasExceptions, BooleanSupplier isStopped) {
     this.facts = facts;
-    this.hasExceptions = !MissedRows.hasRequested(run);
+    this.hasExceptions = hasExceptions;
     this.isStopped = isStopped;
   }
 
@@ -49,7 +55,7 @@ final class TriggerHolds implements RunHolds {
     tables.forEach(table -> orLater(() -> !judge(table).isEmpty()));
     if (!objections().isEmpty()) {
       if (tables.stream().noneMatch(it -> orLater(() -> judge(it).isEmpty() && isUrgent(it)))) {
-        throw refusal();
+        throw refusal(objections());
       }
       return;
     }
@@ -73,8 +79,18 @@ final class TriggerHolds implements RunHolds {
   @Override
   public void require(List<Part<?>> table) {
     if (!judge(table).isEmpty()) {
-      throw refusal();
+      throw refusal(objections());
     }
+  }
+
+  /** A column that refuses plaintext does not show which rows have some in another column. */
+  @Override
+  public Optional<Left> leftIn(Part<?> part, List<Part<?>> table) {
+    List<Undecided> unseen =
+        table.stream().flatMap(it -> undecided(it).stream()).filter(Undecided::isUnseen).toList();
+    return unseen.isEmpty() || (hasExceptions && facts.followsCompromise()) || !changesPlaintext(table)
+        ? Optional.empty()
+        : Optional.of(new Left(facts.plaintextIn(part).orElse(_ -> true), refusal(unseen)));
   }
 
   private List<Undecided> judge(List<Part<?>> table) {
@@ -84,7 +100,7 @@ final class TriggerHolds implements RunHolds {
     }
     List<Undecided> fired = new ArrayList<>();
     for (Part<?> part : table) {
-      List<Undecided> triggers = undecided(part);
+      List<Undecided> triggers = undecided(part).stream().filter(it -> !it.isUnseen()).toList();
       if (!triggers.isEmpty() && facts.changes(part, Content.ANY, isStopped)) {
         fired.addAll(triggers);
       }
@@ -100,15 +116,15 @@ final class TriggerHolds implements RunHolds {
     return fired;
   }
 
-  /** A catalog that the database refuses to show stops no run. An outage says nothing about it. */
+  /** If the database refuses to show its catalog, the triggers are unknown. */
   private List<Undecided> undecided(Part<?> part) {
     try {
-      return facts.undecided(part);
+      return catalog.computeIfAbsent(part, facts::undecided);
     } catch (LatchkeyException ex) {
       if (!(ex.getCause() instanceof SQLException) || RowErrors.isOutage(ex)) {
         throw ex;
       }
-      return List.of();
+      return facts.unseen(part);
     }
   }
 
@@ -130,8 +146,11 @@ final class TriggerHolds implements RunHolds {
   }
 
   /** The status shows only the message of a failure, so that has the ways out. */
-  private LatchkeyException refusal() {
+  private LatchkeyException refusal(List<Undecided> triggers) {
     return new LatchkeyException(
-        facts.allowed().objection(objections()), "Take one of these two ways.");
+        facts.allowed().objection(triggers),
+        facts.isRegistered()
+            ? "Take one of these two ways."
+            : "If the Reencryption is not a bean, pass the value of that property to withAllowedTriggers.");
   }
 }

@@ -252,8 +252,14 @@ final class JdbcColumnIntegrationTests {
         "create trigger refuse before update on crm.customer for each row execute function"
             + " crm.refuse()");
     keyset.rotate();
-    Reencryption<Long> reencryption = Reencryption.of(keyset.reencryptor(), column()).withBatch(5);
+    Reencryption<Long> unasked = Reencryption.of(keyset.reencryptor(), column()).withBatch(5);
+    Reencryption<Long> reencryption = unasked.withAllowedTriggers(List.of("refuse"));
 
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(unasked::run)
+        .withMessageContaining("would fire the trigger refuse")
+        .withStackTraceContaining("withAllowedTriggers");
+    assertThat(unasked.countByKey().of(keyset.primaryKeyId())).isZero();
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(reencryption::run)
         .withMessage(

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.rollout;
 
+import java.sql.PreparedStatement;
 import static dev.latchkey.jpa.rollout.RolloutInstance.DONE;
 import static dev.latchkey.jpa.rollout.RolloutInstance.PLAIN;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -66,6 +67,23 @@ class RolloutIntegrationTests {
     rollOutAndBack(
         new Schema(schema.url() + "&prepareThreshold=0", schema.user()),
         Database.POSTGRESQL.create());
+  }
+
+  /** A savepoint for each statement, as with {@code autosave}, exhausts the server's locks. */
+  @Test
+  @Tag("thorough")
+  void keepsLongTransactionsWorkingWithTheAdvisedSetting() throws SQLException {
+    Schema schema = Database.POSTGRESQL.create().execute("create table line (id int)");
+    try (Connection connection =
+            DriverManager.getConnection(schema.url() + "&prepareThreshold=0", schema.user(), "");
+        PreparedStatement insert = connection.prepareStatement("insert into line values (1)")) {
+      connection.setAutoCommit(false);
+      for (int i = 0; i < 30_000; i++) {
+        insert.executeUpdate();
+      }
+      connection.commit();
+    }
+    assertThat(schema.text("select count(*) from line")).isEqualTo("30000");
   }
 
   @Test

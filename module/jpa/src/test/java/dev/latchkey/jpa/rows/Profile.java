@@ -21,11 +21,14 @@ class Profile {
   String email;
 
   static Schema tableIn(Database database) {
-    return database
-        .create()
+    return tableIn(database.create());
+  }
+
+  static Schema tableIn(Schema schema) {
+    return schema
         .execute(
             "create table profile (id bigint primary key, city text, email text, email_index %s, updated_at timestamp null)"
-                .formatted(database == Database.POSTGRESQL ? "bytea" : "varbinary(21)"),
+                .formatted(schema.url().startsWith("jdbc:postgresql") ? "bytea" : "varbinary(21)"),
             "create table audit (email text)");
   }
 

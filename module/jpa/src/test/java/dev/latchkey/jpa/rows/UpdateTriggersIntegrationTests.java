@@ -1,5 +1,10 @@
 package dev.latchkey.jpa.rows;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.latchkey.reencryption.ReencryptionSource;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import dev.latchkey.test.internal.database.MySqlServer;
 import static dev.latchkey.jpa.Application.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -240,8 +245,167 @@ class UpdateTriggersIntegrationTests {
                 .doesNotContainIgnoringCase("canary"));
   }
 
+  @Test
+  void stopsTheApplicationsOwnRunUntilTheTriggersAreAllowed() {
+    run(version(), application -> Profile.saveFirst(2, application));
+    Profile.addTriggers(schema);
+
+    run(
+        version(),
+        application -> {
+          application.rotate("customers");
+          assertThatThrownBy(() -> runOwn(application)).hasMessageContaining("would fire");
+          assertThat(Profile.traces(schema)).containsExactly(0, 0);
+        });
+    run(
+        version("latchkey.reencryption.allowed-triggers=audited,stamped"),
+        application -> assertThat(runOwn(application)).isEqualTo(2));
+  }
+
+  @Test
+  void warnsThatThePrintedTriggerFailsALaterMigration() {
+    schema.execute(PLAIN_ROWS);
+    Profile.addTriggers(schema);
+    run(
+        version(ACCEPT),
+        application -> {
+          String problem = stopped("customers", application);
+          found("`(create .*?)`", problem).forEach(schema::execute);
+
+          assertThat(problem).contains("`drop column` of these columns then fails", "CASCADE");
+          assertThatThrownBy(() -> schema.execute("alter table profile drop column city"))
+              .hasStackTraceContaining("CASCADE");
+        });
+  }
+
+  @Test
+  void skipsTheRunWithThePrintedConditionOnMariaDbWithoutThePrivilege() {
+    schema = Profile.tableIn(Database.MARIADB);
+    followTheConditionAs(limited("select, insert, update"));
+  }
+
+  @Test
+  @Tag("mysql")
+  void skipsTheRunWithThePrintedConditionOnMySql() {
+    schema = mySql();
+    followTheConditionAs(limited("select, insert, update, trigger"));
+  }
+
+  private void followTheConditionAs(Schema login) {
+    String audited = "create trigger audited after update on profile for each row ";
+    String body = "insert into audit values (old.email)";
+    schema.execute(PLAIN_ROWS, "update profile set city = 'ulm'", audited + body);
+    run(
+        as(login, ACCEPT),
+        application -> {
+          String condition = found("\"(if not .*?)\"", stopped("customers", application)).getFirst();
+          schema.execute("drop trigger audited", audited + condition.replace("...", body + ";"));
+        });
+    run(
+        as(login, ACCEPT, "latchkey.reencryption.allowed-triggers=audited"),
+        application -> {
+          assertThat(attempt("customers", application).complete()).isTrue();
+          assertThat(plainRows()).isZero();
+          assertThat(Profile.traces(schema)).containsExactly(0, 0);
+
+          application.inTransaction(it -> it.find(Profile.class, 101L).city = "Ulm");
+          assertThat(Profile.traces(schema)).containsExactly(0, 1);
+        });
+  }
+
+  @Test
+  @Tag("mysql")
+  void movesOnlyEncryptedRowsWhileMySqlHidesTheTriggers() {
+    schema = mySql().execute(PLAIN_ROWS);
+    Profile.addTriggers(schema);
+    Schema login = limited("select, insert, update");
+    run(
+        as(login, ACCEPT),
+        application -> {
+          Profile.saveFirst(3, application);
+          long old = application.rotate("customers");
+          String before = schema.text("select email from profile where id = 1");
+
+          for (String keyset : List.of("customers", "index", "customers")) {
+            Reencryption run = attempt(keyset, application);
+            assertThat(run.complete()).isFalse();
+            assertThat(run.failed()).isZero();
+            assertThat(run.problem()).contains("privilege TRIGGER", "allowed-triggers=none");
+          }
+          assertThatThrownBy(() -> runOwn(application)).hasMessageContaining("cannot see");
+          assertThat(schema.text("select email from profile where id = 1")).isNotEqualTo(before);
+          assertThat(plainRows()).isEqualTo(2);
+          assertThat(Profile.traces(schema)).containsExactly(3, 3);
+          assertThat(schema.text("select count(*) from audit where email like '%@x'")).isEqualTo("0");
+
+          application.keyset("customers").perform(KeyAction.COMPROMISE, old, false, "alice");
+          assertThat(attempt("customers", application).complete()).isTrue();
+          assertThat(plainRows()).isZero();
+        });
+  }
+
+  @Test
+  @Tag("mysql")
+  void encryptsOnMySqlOnceTheTeamHasLookedOrGrantedThePrivilege() {
+    schema = mySql().execute(PLAIN_ROWS);
+    Schema login = limited("select, insert, update");
+    run(
+        as(login, ACCEPT),
+        application -> assertThat(attempt("customers", application).complete()).isFalse());
+    run(
+        as(login, ACCEPT, "latchkey.reencryption.allowed-triggers=none"),
+        application -> assertThat(attempt("customers", application).complete()).isTrue());
+    assertThat(plainRows()).isZero();
+
+    run(
+        as(login, ACCEPT),
+        application -> {
+          application.rotate("customers");
+          assertThat(attempt("customers", application).complete()).isTrue();
+
+          schema.execute("insert into profile (id, email) values (103, 'eve@x')");
+          assertThat(attempt("customers", application).complete()).isFalse();
+          schema.execute("grant trigger on profile to " + login.user());
+          assertThat(attempt("customers", application).complete()).isTrue();
+          assertThat(plainRows()).isZero();
+        });
+  }
+
+  private static Schema mySql() {
+    String name = "s" + UUID.randomUUID().toString().replace("-", "");
+    String url = MySqlServer.shared().url();
+    new Schema(url, "root").execute("create database " + name);
+    return Profile.tableIn(new Schema(url.replace("/shop", "/" + name), "root"));
+  }
+
+  /** Returns the login of a new user with these privileges. */
+  private Schema limited(String privileges) {
+    String database = schema.text("select database()");
+    String user = database.substring(0, 20);
+    schema.execute(
+        "create user " + user, "grant %s on %s.* to %s".formatted(privileges, database, user));
+    return new Schema(schema.url(), user);
+  }
+
+  private int plainRows() {
+    return Integer.parseInt(schema.text("select count(*) from profile where email like '%@x'"));
+  }
+
+  /** Calls {@code run()} for the encrypted column, and returns how many rows it has changed. */
+  private static long runOwn(Application application) {
+    return application.context().getBeansOfType(ReencryptionSource.class).values().stream()
+        .flatMap(it -> it.reencryptions().stream())
+        .filter(it -> it.what().endsWith(".email"))
+        .mapToLong(it -> it.run().reencrypted())
+        .sum();
+  }
+
+  private ApplicationContextRunner as(Schema login, String... properties) {
+    return Application.version(login, keys, Profile.class).withPropertyValues(properties);
+  }
+
   private ApplicationContextRunner version(String... properties) {
-    return Application.version(schema, keys, Profile.class).withPropertyValues(properties);
+    return as(schema, properties);
   }
 
   private ApplicationContextRunner withCards(String... properties) {

@@ -21,23 +21,41 @@ import org.springframework.core.env.Environment;
 
 /**
  * The update triggers that a team lets a run fire. Latchkey cannot know whether another trigger
- * should see a run, so runs and {@code encrypt-column} both ask here, and stop for that trigger.
+ * should see a run, so runs and {@code encrypt-column} both ask here, and stop for that trigger. Any
+ * name, or {@code none}, also states that the team has looked for triggers that Latchkey cannot see.
  */
 public record AllowedTriggers(List<String> names) {
 
   private static final String PROPERTY = "latchkey.reencryption.allowed-triggers";
+  private static final String GUIDE = "See \"Update triggers\" in Latchkey's docs/fields/columns.md";
 
   /**
    * A trigger about which the team has yet to decide.
    *
    * @param toSkip how it can skip the updates of a run, as an imperative clause
    */
-  public record Undecided(String name, String table, String toSkip) {}
+  public record Undecided(String name, String table, String toSkip) {
+
+    /** Returns whether this represents any triggers that the catalog does not show. */
+    public boolean isUnseen() {
+      return name.isEmpty();
+    }
+  }
 
   /** Reads the application's property. */
   public static AllowedTriggers in(Environment environment) {
     return new AllowedTriggers(
         Binder.get(environment).bind(PROPERTY, Bindable.listOf(String.class)).orElseGet(List::of));
+  }
+
+  /** Returns a copy that also allows further triggers. */
+  public AllowedTriggers plus(List<String> others) {
+    return new AllowedTriggers(Stream.concat(names.stream(), others.stream()).toList());
+  }
+
+  /** Returns what is undecided about a table whose triggers Latchkey cannot see. */
+  public List<Undecided> unseen(String table) {
+    return names.isEmpty() ? List.of(new Undecided("", table, "")) : List.of();
   }
 
   /**
@@ -56,6 +74,9 @@ public record AllowedTriggers(List<String> names) {
     Dialect dialect = Dialects.of(connection);
     UpdateTriggers triggers = new UpdateTriggers(CatalogEntry.of(dialect, table, column));
     List<String> fired = new ArrayList<>(triggers.names());
+    if (fired.isEmpty() && triggers.column().hidesUpdateTriggers()) {
+      return unseen(table);
+    }
     fired.removeIf(name -> names.stream().anyMatch(name::equalsIgnoreCase));
     for (String each : fired.isEmpty() ? List.<String>of() : migrated) {
       CatalogEntry.of(dialect, table, each).triggers().entrySet().stream()
@@ -72,7 +93,15 @@ public record AllowedTriggers(List<String> names) {
   }
 
   /** Says what triggers would do, and names the two ways out. The last full stop is left out. */
-  public String objection(Collection<Undecided> triggers) {
+  public String objection(Collection<Undecided> undecided) {
+    List<Undecided> triggers = undecided.stream().filter(it -> !it.isUnseen()).toList();
+    if (triggers.isEmpty()) {
+      return ("the database user cannot see the triggers of %s, so a run leaves plaintext rows"
+              + " alone: a trigger may overwrite the time of the last change, or copy plaintext."
+              + " Let the user see them, on MySQL with the privilege TRIGGER. Or look for update"
+              + " triggers yourself, and set %s=none if there are none. %s")
+          .formatted(Printable.name(undecided.iterator().next().table), PROPERTY, GUIDE);
+    }
     List<String> fired =
         triggers.stream().map(it -> it.name + " on " + it.table).distinct().toList();
     String skipping =
@@ -82,18 +111,18 @@ public record AllowedTriggers(List<String> names) {
             .collect(Collectors.joining(" "));
     String allowed =
         Stream.concat(names.stream(), triggers.stream().map(Undecided::name))
+            .filter(name -> !name.equalsIgnoreCase("none"))
             .distinct()
             .collect(Collectors.joining(","));
     return Printable.name(
         ("a run would fire the %s %s for each row that it updates, which may overwrite the time of"
-                + " the last change, or copy plaintext. %s Or set %s=%s to let %s fire. See"
-                + " \"Update triggers\" in Latchkey's docs/fields/columns.md")
+                + " the last change, or copy plaintext. %s Or set %s=%s to let %s fire. %s")
             .formatted(
                 fired.size() == 1 ? "trigger" : "triggers",
                 String.join(", ", fired),
                 skipping,
                 PROPERTY,
                 allowed,
-                fired.size() == 1 ? "it" : "them"));
+                fired.size() == 1 ? "it" : "them", GUIDE));
   }
 }

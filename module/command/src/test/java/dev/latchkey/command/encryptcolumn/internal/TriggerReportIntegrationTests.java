@@ -1,5 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import org.junit.jupiter.api.Tag;
+import dev.latchkey.test.internal.database.MySqlServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.club.Club;
@@ -46,6 +48,25 @@ class TriggerReportIntegrationTests extends ClubProject {
     assertThat(report.out()).contains("on update current_timestamp", "was not created");
     setProperty(found("set (latchkey\\.reencryption\\S+)", report));
     assertThat(save("V1__prepare.sql").out()).contains("Saved to");
+  }
+
+  @Test
+  @Tag("mysql")
+  void savesNoMigrationWhileMySqlHidesTheTriggers() throws IOException {
+    use(MySqlServer.shared().url(), "");
+    compile(Club.Member.class);
+    jdbc.execute(MEMBERS + " collate utf8mb4_bin");
+    assertThat(Run.in(project, "encrypt-column").out()).contains("0 plain").doesNotContain("cannot see");
+    String user = schema.substring(0, 20);
+    jdbc.execute("create user " + user);
+    jdbc.execute("grant select, insert, update on %s.* to %s".formatted(schema, user));
+    setProperty("spring.datasource.username=" + user);
+
+    Run report = save("V1__prepare.sql");
+
+    assertThat(report.out()).contains("cannot see the triggers of club_member", "was not created");
+    setProperty(found("set (latchkey\\.reencryption\\S+)", report));
+    assertThat(save("V1__prepare.sql").out()).contains("Saved to").doesNotContain("cannot see");
   }
 
   @Test

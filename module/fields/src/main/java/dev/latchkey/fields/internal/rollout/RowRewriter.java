@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.rollout;
 
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
@@ -23,7 +24,7 @@ import org.springframework.core.env.Environment;
 /**
  * Counts, encrypts and decrypts the rows of a column with its keys, as the application's job does.
  */
-record RowRewriter(KeylessCounter stored, AttributeColumn column) {
+record RowRewriter(KeylessCounter stored, AttributeColumn column, AllowedTriggers triggers) {
 
   /**
    * Prepares a run.
@@ -67,7 +68,8 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
                         (result, position) -> result.getObject(position, row.type()))),
             null,
             attribute.storage().mapping(),
-            attribute.storage().decimal()));
+            attribute.storage().decimal()),
+        AllowedTriggers.in(environment));
   }
 
   /**
@@ -97,7 +99,7 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
 
   /** Encrypts the rows, and returns false if a row has failed. */
   boolean encrypt(KeylessCounter.Counts counts, Lines out) {
-    return run(encryption(), "Encrypted", counts, out);
+    return run(encryption().withAllowedTriggers(triggers.names()), "Encrypted", counts, out);
   }
 
   /** Decrypts the rows, and returns false if a row has failed. */

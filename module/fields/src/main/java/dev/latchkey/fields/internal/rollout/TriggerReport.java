@@ -35,11 +35,12 @@ record TriggerReport(AllowedTriggers allowed, TablePlan steps, Connection connec
                 .ask(
                     "its triggers",
                     () -> allowed.undecided(connection, each.table(), name, rewritten, rewritten))
-                .orElse(List.of());
+                .orElseGet(() -> allowed.unseen(each.table()));
         if (!fired.isEmpty()) {
           triggers.addAll(fired);
           firing.add(each);
-          if (getsEncrypted(each) || (!name.equals(each.name()) && getsIndexes(each, verdict))) {
+          boolean stopsIndex = !name.equals(each.name()) && !fired.getFirst().isUnseen();
+          if (getsEncrypted(each) || (stopsIndex && getsIndexes(each, verdict))) {
             stopped.add(each);
           }
         }

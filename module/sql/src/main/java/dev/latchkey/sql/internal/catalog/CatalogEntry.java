@@ -304,6 +304,11 @@ public final class CatalogEntry {
     return dialect.largeObjectsAsText(name, column, marker);
   }
 
+  /** Returns whether the table may have {@link #updateTriggers} that this user cannot see. */
+  public boolean hidesUpdateTriggers() throws SQLException {
+    return stored != null && dialect.hidesUpdateTriggers(stored.table());
+  }
+
   /** The names of the triggers that an update fires, as far as this user may see them. */
   public List<String> updateTriggers() throws SQLException {
     Set<String> names = new TreeSet<>();

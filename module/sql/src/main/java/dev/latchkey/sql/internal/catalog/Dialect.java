@@ -267,6 +267,11 @@ public class Dialect implements Syntax {
     return null;
   }
 
+  /** Returns whether the catalog may omit {@link #updateTriggers} for this user. */
+  protected boolean hidesUpdateTriggers(Relation table) throws SQLException {
+    return false;
+  }
+
   /** The names of the triggers that an update fires, whatever they do. */
   protected List<String> updateTriggers(Relation table) throws SQLException {
     return List.of();

@@ -477,9 +477,32 @@ final class MySqlDialect extends Dialect implements SkippableTriggers {
     return AGGREGATES.matcher(function).matches();
   }
 
+  /** The condition compares bytes, since a collation may ignore a change of case. */
   @Override
-  public String adviceToSkip(Relation table, String trigger, Predicate<String> isSkipped) {
-    return "replace it with a column that has `on update current_timestamp`, if it only keeps a time";
+  public String adviceToSkip(Relation table, String trigger, Predicate<String> isSkipped)
+      throws SQLException {
+    List<String> unchanged =
+        queries.all(
+            "select column_name from information_schema.columns"
+                + NAMED
+                + " and coalesce(generation_expression, '') = '' order by ordinal_position",
+            row ->
+                isSkipped.test(row.getString(1))
+                    ? null
+                    : "cast(old.%1$s as binary) <=> cast(new.%1$s as binary)"
+                        .formatted(SqlText.quoted(row.getString(1), '`')),
+            table.schema(),
+            table.name());
+    return ("replace it with a column that has `on update current_timestamp`, if it only keeps a"
+            + " time. If it keeps a history, put its body inside \"if not (%s) then ... end if\","
+            + " and allow it. It then also skips a save that changes none of these columns")
+        .formatted(String.join(" and ", unchanged));
+  }
+
+  /** MariaDB shows their names to a user who may update the table. */
+  @Override
+  protected boolean hidesUpdateTriggers(Relation table) throws SQLException {
+    return !MySqlText.isMariaDb(connection) && !MySqlGrants.showTriggers(grants(), table);
   }
 
   @Override

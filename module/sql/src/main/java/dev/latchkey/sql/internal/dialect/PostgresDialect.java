@@ -489,10 +489,13 @@ final class PostgresDialect extends Dialect implements SkippableTriggers {
             table.schema(),
             table.name(),
             trigger);
-    return statements.isEmpty()
-        ? FOR_OTHER_COLUMNS
-        : "run `%s;`, after which only an update that sets one of these columns fires it"
-            .formatted(String.join("; ", statements));
+    return (statements.isEmpty()
+            ? FOR_OTHER_COLUMNS
+            : "run `%s;`, after which only an update that sets one of these columns fires it"
+                .formatted(String.join("; ", statements)))
+        + ". A later `alter column ... type` or `drop column` of these columns then fails, and"
+        + " PostgreSQL's hint CASCADE drops the trigger. Let such a migration drop the trigger"
+        + " first, and create it again";
   }
 
   @Override
