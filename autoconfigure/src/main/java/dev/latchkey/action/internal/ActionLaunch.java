@@ -1,9 +1,5 @@
 package dev.latchkey.action.internal;
 
-import org.springframework.core.env.MapPropertySource;
-import java.util.UUID;
-import java.util.Map;
-import java.nio.file.Path;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
@@ -12,8 +8,11 @@ import dev.latchkey.internal.Causes;
 import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.property.internal.ProcessPurpose;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -28,6 +27,7 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -148,11 +148,13 @@ final class ActionLaunch {
 
   /** Keeps this process from what the running instances use: schema, schedules and PID file. */
   static UntouchedSchema protectInstances(ConfigurableApplicationContext context, boolean isDrill) {
-    Path pid = Path.of(System.getProperty("java.io.tmpdir"), "latchkey-" + UUID.randomUUID() + ".pid");
+    Path pid =
+        Path.of(System.getProperty("java.io.tmpdir"), "latchkey-" + UUID.randomUUID() + ".pid");
     context
         .getEnvironment()
         .getPropertySources()
-        .addFirst(new MapPropertySource("latchkeyAction", Map.of("spring.pid.file", pid.toString())));
+        .addFirst(
+            new MapPropertySource("latchkeyAction", Map.of("spring.pid.file", pid.toString())));
     QuartzSchedules.protect(context);
     return UntouchedSchema.protect(context, isDrill);
   }

@@ -1,9 +1,9 @@
 package dev.latchkey.property.internal;
 
-import java.util.stream.Stream;
-import java.util.List;
 import dev.latchkey.internal.Purpose;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
@@ -36,7 +36,8 @@ public final class ProcessPurpose {
   /** Notes that an action needs only the rows of these keysets. */
   public static void limitRows(List<String> keysets, ConfigurableEnvironment environment) {
     Stream.concat(Stream.of(ROWS), keysets.stream().map(ROWS::concat))
-        .forEach(it -> environment.getPropertySources().addLast(new MapPropertySource(it, Map.of())));
+        .forEach(
+            it -> environment.getPropertySources().addLast(new MapPropertySource(it, Map.of())));
   }
 
   /** Returns whether the process needs the rows of a keyset, whose tables then have to fit. */

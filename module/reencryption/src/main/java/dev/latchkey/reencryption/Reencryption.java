@@ -1,12 +1,10 @@
 package dev.latchkey.reencryption;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
@@ -17,10 +15,12 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -62,7 +62,8 @@ public final class Reencryption<I> implements KeyReferences {
   private final Registration registration;
 
   /** Shared with the instances that options return, since they cover the same data. */
-  private record Registration(List<Runnable> afterRun, AtomicReference<@Nullable TriggerFacts> triggers) {}
+  private record Registration(
+      List<Runnable> afterRun, AtomicReference<@Nullable TriggerFacts> triggers) {}
 
   private Reencryption(
       Reencryptor reencryptor,
@@ -104,7 +105,8 @@ public final class Reencryption<I> implements KeyReferences {
     if (size < 1) {
       throw new IllegalArgumentException("Batch size " + size);
     }
-    return new Reencryption<>(reencryptor, source, size, position, listener, first, triggers, registration);
+    return new Reencryption<>(
+        reencryptor, source, size, position, listener, first, triggers, registration);
   }
 
   /**
@@ -113,7 +115,8 @@ public final class Reencryption<I> implements KeyReferences {
    * @param done the {@linkplain Progress#position() position} of an earlier run, or null for all
    */
   public Reencryption<I> startingAfter(@Nullable I done) {
-    return new Reencryption<>(reencryptor, source, batch, done, listener, first, triggers, registration);
+    return new Reencryption<>(
+        reencryptor, source, batch, done, listener, first, triggers, registration);
   }
 
   /**
@@ -121,7 +124,8 @@ public final class Reencryption<I> implements KeyReferences {
    * ends the run.
    */
   public Reencryption<I> onProgress(Consumer<? super Progress<I>> notified) {
-    return new Reencryption<>(reencryptor, source, batch, position, notified, first, triggers, registration);
+    return new Reencryption<>(
+        reencryptor, source, batch, position, notified, first, triggers, registration);
   }
 
   /**
@@ -129,7 +133,8 @@ public final class Reencryption<I> implements KeyReferences {
    * index: a search misses rows without one. {@link #run} does not include it.
    */
   public Reencryption<I> after(Reencryption<?> other) {
-    return new Reencryption<>(reencryptor, source, batch, position, listener, other, triggers, registration);
+    return new Reencryption<>(
+        reencryptor, source, batch, position, listener, other, triggers, registration);
   }
 
   /**
@@ -140,7 +145,8 @@ public final class Reencryption<I> implements KeyReferences {
    */
   public Reencryption<I> withAllowedTriggers(List<String> names) {
     List<String> all = Stream.concat(triggers.stream(), names.stream()).toList();
-    return new Reencryption<>(reencryptor, source, batch, position, listener, first, all, registration);
+    return new Reencryption<>(
+        reencryptor, source, batch, position, listener, first, all, registration);
   }
 
   List<String> allowedTriggers() {
@@ -156,7 +162,8 @@ public final class Reencryption<I> implements KeyReferences {
         position,
         listener,
         first == null ? null : first.withDefaultTenants(tenants),
-        triggers, registration);
+        triggers,
+        registration);
   }
 
   /**
@@ -371,7 +378,8 @@ public final class Reencryption<I> implements KeyReferences {
         null,
         NO_LISTENER,
         null,
-        triggers, registration);
+        triggers,
+        registration);
   }
 
   String table() {

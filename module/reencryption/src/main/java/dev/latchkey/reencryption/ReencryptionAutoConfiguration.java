@@ -32,7 +32,8 @@ import org.springframework.core.env.Environment;
 public final class ReencryptionAutoConfiguration {
 
   @Bean
-  static DefaultsPostProcessor latchkeyReencryptionDefaults(ObjectProvider<Tenants> tenants, Environment environment) {
+  static DefaultsPostProcessor latchkeyReencryptionDefaults(
+      ObjectProvider<Tenants> tenants, Environment environment) {
     return new DefaultsPostProcessor(tenants, environment);
   }
 
@@ -84,12 +85,14 @@ public final class ReencryptionAutoConfiguration {
   }
 
   /** Applies the tenants and the allowed triggers to {@link Reencryption} beans. */
-  record DefaultsPostProcessor(ObjectProvider<Tenants> tenants, Environment environment) implements BeanPostProcessor {
+  record DefaultsPostProcessor(ObjectProvider<Tenants> tenants, Environment environment)
+      implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
       return bean instanceof Reencryption<?> data
-          ? data.withDefaultTenants(tenants::getIfAvailable).withAllowedTriggers(AllowedTriggers.in(environment).names())
+          ? data.withDefaultTenants(tenants::getIfAvailable)
+              .withAllowedTriggers(AllowedTriggers.in(environment).names())
           : bean;
     }
   }

@@ -166,7 +166,8 @@ final class ReencryptionWork implements Runnable {
     SharedRows shared = new SharedRows(parts);
     if (reached != null && !parts.isEmpty() && reached.equals(allVisibleDone())) {
       for (Part<?> each : parts) {
-        each.rows().hidden("read")
+        each.rows()
+            .hidden("read")
             .or(() -> holds.leftIn(each, shared.inTableOf(each)).map(RunHolds.Left::reason))
             .ifPresent(ReencryptionWork::stillHidden);
       }

@@ -1,6 +1,5 @@
 package dev.latchkey.reencryption;
 
-import java.util.function.Predicate;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
@@ -19,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +33,7 @@ final class Run<I> {
 
   private final Reencryptor reencryptor;
   private final Rows<I> rows;
-    private final FailedRows<I> failed;
+  private final FailedRows<I> failed;
   private final Map<Long, Long> found = new HashMap<>();
   private final boolean isWhole;
   private final long startedAt = System.nanoTime();
@@ -181,7 +181,10 @@ final class Run<I> {
   }
 
   private Opened open(StoredRow<I> row) {
-    if (isLeft.test(row) || row.isObsolete() || row.failure() != null || !reencryptor.needsReencryption(row.bytes())) {
+    if (isLeft.test(row)
+        || row.isObsolete()
+        || row.failure() != null
+        || !reencryptor.needsReencryption(row.bytes())) {
       return row::bytes;
     }
     try {

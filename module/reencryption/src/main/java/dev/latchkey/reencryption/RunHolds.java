@@ -1,9 +1,9 @@
 package dev.latchkey.reencryption;
 
-import java.util.Optional;
-import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Keeps one attempt of a run from the tables that it must leave as they are. */

@@ -1,6 +1,5 @@
 package dev.latchkey.reencryption;
 
-import org.jspecify.annotations.Nullable;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
@@ -17,6 +16,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the databases what {@link TriggerHolds} has to know. A stopped run is tried again every few
@@ -107,9 +107,10 @@ final class TriggerFacts {
   /** Returns whether searches or a unique constraint would gain from new values in a part. */
   boolean isAwaited(Part<?> part) {
     String name = part.data().what();
-    return keyset != null && (keyset.searchesMissOlderRows()
-        || keyset.uniqueColumns().containsKey(name)
-        || counters.stream().anyMatch(each -> each.isAwaited(name)));
+    return keyset != null
+        && (keyset.searchesMissOlderRows()
+            || keyset.uniqueColumns().containsKey(name)
+            || counters.stream().anyMatch(each -> each.isAwaited(name)));
   }
 
   /** Returns whether a part has such a row that needs a new value. Reads up to the first one. */

@@ -1,16 +1,16 @@
 package dev.latchkey.reencryption;
 
-import java.util.Optional;
-import java.util.HashMap;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.TriggerFacts.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -88,7 +88,9 @@ final class TriggerHolds implements RunHolds {
   public Optional<Left> leftIn(Part<?> part, List<Part<?>> table) {
     List<Undecided> unseen =
         table.stream().flatMap(it -> undecided(it).stream()).filter(Undecided::isUnseen).toList();
-    return unseen.isEmpty() || (hasExceptions && facts.followsCompromise()) || !changesPlaintext(table)
+    return unseen.isEmpty()
+            || (hasExceptions && facts.followsCompromise())
+            || !changesPlaintext(table)
         ? Optional.empty()
         : Optional.of(new Left(facts.plaintextIn(part).orElse(_ -> true), refusal(unseen)));
   }

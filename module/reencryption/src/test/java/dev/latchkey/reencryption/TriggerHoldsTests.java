@@ -1,16 +1,16 @@
 package dev.latchkey.reencryption;
 
-import dev.latchkey.reencryption.internal.AllowedTriggers;
-import dev.latchkey.reencryption.TriggerFacts.Content;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.ArgumentMatchers.any;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.TriggerFacts.Content;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

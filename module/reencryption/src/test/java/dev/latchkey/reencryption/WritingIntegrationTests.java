@@ -189,7 +189,10 @@ final class WritingIntegrationTests {
         "create trigger t before update on person for each row execute function interfere()");
     insert(POSTGRESQL, "a", "canary", "c");
 
-    Progress<Long> end = Reencryption.of(texts, names(POSTGRESQL.dataSource())).withAllowedTriggers(List.of("t")).run();
+    Progress<Long> end =
+        Reencryption.of(texts, names(POSTGRESQL.dataSource()))
+            .withAllowedTriggers(List.of("t"))
+            .run();
 
     assertThat(List.of(end.reencrypted(), end.failed())).containsExactly(2L, 1L);
     assertThat(stored(POSTGRESQL).get(1)).isEqualTo("canary");
@@ -209,7 +212,11 @@ final class WritingIntegrationTests {
         "create trigger cut before update on person for each row set new.name = left(new.name, 20)");
     insert(LENIENT_MARIADB, "a", "b");
 
-    assertThat(Reencryption.of(texts, names(LENIENT_MARIADB.dataSource())).withAllowedTriggers(List.of("cut")).run().failed())
+    assertThat(
+            Reencryption.of(texts, names(LENIENT_MARIADB.dataSource()))
+                .withAllowedTriggers(List.of("cut"))
+                .run()
+                .failed())
         .isEqualTo(2);
     assertThat(stored(LENIENT_MARIADB)).containsExactly("a", "b");
   }
@@ -471,7 +478,9 @@ final class WritingIntegrationTests {
             });
 
     Progress<Long> end =
-        Reencryption.of(texts, names(MARIADB.dataSource()).withTenants(tenants)).withAllowedTriggers(List.of("spoil")).run();
+        Reencryption.of(texts, names(MARIADB.dataSource()).withTenants(tenants))
+            .withAllowedTriggers(List.of("spoil"))
+            .run();
 
     assertThat(List.of(end.reencrypted(), end.failed())).containsExactly(3L, 1L);
     assertThat(stored(MARIADB).get(2)).isEqualTo("c");

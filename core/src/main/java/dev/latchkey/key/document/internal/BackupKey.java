@@ -1,9 +1,5 @@
 package dev.latchkey.key.document.internal;
 
-import java.util.stream.IntStream;
-import java.util.Set;
-import com.google.crypto.tink.hybrid.HpkeParameters.KemId;
-import com.google.crypto.tink.hybrid.HpkeParameters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.HybridDecrypt;
@@ -13,6 +9,8 @@ import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.PrivateKey;
 import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
+import com.google.crypto.tink.hybrid.HpkeParameters;
+import com.google.crypto.tink.hybrid.HpkeParameters.KemId;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NewFile;
 import dev.latchkey.key.KeysetTemplate;
@@ -27,7 +25,9 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The key of backup files: the public half seals them, and the private half opens them. A file is

@@ -3,6 +3,7 @@ package dev.latchkey.key.document.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.RegistryConfiguration;
@@ -68,6 +69,7 @@ class BackupKeyTests {
   }
 
   /** Only a provider can generate such a key, so this one has only the right lengths. */
+  @AccessesPartialKey
   private static KeysetHandle xWing() throws GeneralSecurityException {
     TinkKeys.register(PrimitiveFamily.HYBRID);
     HpkeParameters parameters =

@@ -1,6 +1,5 @@
 package dev.latchkey.jpa.rollout;
 
-import java.sql.PreparedStatement;
 import static dev.latchkey.jpa.rollout.RolloutInstance.DONE;
 import static dev.latchkey.jpa.rollout.RolloutInstance.PLAIN;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

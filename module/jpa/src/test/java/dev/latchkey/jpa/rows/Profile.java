@@ -25,11 +25,10 @@ class Profile {
   }
 
   static Schema tableIn(Schema schema) {
-    return schema
-        .execute(
-            "create table profile (id bigint primary key, city text, email text, email_index %s, updated_at timestamp null)"
-                .formatted(schema.url().startsWith("jdbc:postgresql") ? "bytea" : "varbinary(21)"),
-            "create table audit (email text)");
+    return schema.execute(
+        "create table profile (id bigint primary key, city text, email text, email_index %s, updated_at timestamp null)"
+            .formatted(schema.url().startsWith("jdbc:postgresql") ? "bytea" : "varbinary(21)"),
+        "create table audit (email text)");
   }
 
   /** Adds the triggers {@code audited} and {@code stamped}. */

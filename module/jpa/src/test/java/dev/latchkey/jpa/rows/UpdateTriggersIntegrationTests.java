@@ -1,12 +1,8 @@
 package dev.latchkey.jpa.rows;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.latchkey.reencryption.ReencryptionSource;
-import java.util.UUID;
-import org.junit.jupiter.api.Tag;
-import dev.latchkey.test.internal.database.MySqlServer;
 import static dev.latchkey.jpa.Application.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.fields.annotation.Encrypted;
@@ -17,11 +13,15 @@ import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.reencryption.ReencryptionSource;
+import dev.latchkey.test.internal.database.MySqlServer;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -298,7 +298,8 @@ class UpdateTriggersIntegrationTests {
     run(
         as(login, ACCEPT),
         application -> {
-          String condition = found("\"(if not .*?)\"", stopped("customers", application)).getFirst();
+          String condition =
+              found("\"(if not .*?)\"", stopped("customers", application)).getFirst();
           schema.execute("drop trigger audited", audited + condition.replace("...", body + ";"));
         });
     run(
@@ -336,7 +337,8 @@ class UpdateTriggersIntegrationTests {
           assertThat(schema.text("select email from profile where id = 1")).isNotEqualTo(before);
           assertThat(plainRows()).isEqualTo(2);
           assertThat(Profile.traces(schema)).containsExactly(3, 3);
-          assertThat(schema.text("select count(*) from audit where email like '%@x'")).isEqualTo("0");
+          assertThat(schema.text("select count(*) from audit where email like '%@x'"))
+              .isEqualTo("0");
 
           application.keyset("customers").perform(KeyAction.COMPROMISE, old, false, "alice");
           assertThat(attempt("customers", application).complete()).isTrue();

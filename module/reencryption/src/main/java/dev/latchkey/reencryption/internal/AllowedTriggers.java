@@ -21,13 +21,15 @@ import org.springframework.core.env.Environment;
 
 /**
  * The update triggers that a team lets a run fire. Latchkey cannot know whether another trigger
- * should see a run, so runs and {@code encrypt-column} both ask here, and stop for that trigger. Any
- * name, or {@code none}, also states that the team has looked for triggers that Latchkey cannot see.
+ * should see a run, so runs and {@code encrypt-column} both ask here, and stop for that trigger.
+ * Any name, or {@code none}, also states that the team has looked for triggers that Latchkey cannot
+ * see.
  */
 public record AllowedTriggers(List<String> names) {
 
   private static final String PROPERTY = "latchkey.reencryption.allowed-triggers";
-  private static final String GUIDE = "See \"Update triggers\" in Latchkey's docs/fields/columns.md";
+  private static final String GUIDE =
+      "See \"Update triggers\" in Latchkey's docs/fields/columns.md";
 
   /**
    * A trigger about which the team has yet to decide.
@@ -123,6 +125,7 @@ public record AllowedTriggers(List<String> names) {
                 skipping,
                 PROPERTY,
                 allowed,
-                fired.size() == 1 ? "it" : "them", GUIDE));
+                fired.size() == 1 ? "it" : "them",
+                GUIDE));
   }
 }

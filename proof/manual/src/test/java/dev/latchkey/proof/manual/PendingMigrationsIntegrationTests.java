@@ -1,12 +1,12 @@
 package dev.latchkey.proof.manual;
 
-import dev.latchkey.reencryption.Reencryption;
-import dev.latchkey.reencryption.JdbcColumn;
-import dev.latchkey.key.live.Reencryptor;
-import dev.latchkey.annotation.RotatingKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.action.internal.ActionRun;
+import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.security.KeysetSecurityAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,8 @@ class PendingMigrationsIntegrationTests {
     assertThat(shop.act("status").exitingWith(0))
         .contains(NOTE + ", so it has skipped Flyway and Hibernate's ddl-auto.");
     assertThat(shop.act("pause", "--latchkey.format=json").out()).contains("\"notes\"", NOTE);
-    assertThat(shop.act("rotate", "--latchkey.keyset=tokens", "--latchkey.force=true").exitingWith(0))
+    assertThat(
+            shop.act("rotate", "--latchkey.keyset=tokens", "--latchkey.force=true").exitingWith(0))
         .contains(NOTE);
     assertThat(shop.act("reencrypt", "--latchkey.keyset=customers").exitingWith(0)).contains(NOTE);
     assertThat(columns()).isEqualTo(deployed);
@@ -85,7 +86,8 @@ class PendingMigrationsIntegrationTests {
     assertThat(shop.act("compromise", "--latchkey.keyset=customers", "--latchkey.force=true").out())
         .contains("compromised");
     shop.act("compromise", "--latchkey.keyset=notes", "--latchkey.force=true").exitingWith(0);
-    assertThat(shop.act("reencrypt", "--latchkey.keyset=notes").exitingWith(0)).contains("is complete");
+    assertThat(shop.act("reencrypt", "--latchkey.keyset=notes").exitingWith(0))
+        .contains("is complete");
     assertThat(columns()).isEqualTo(older);
   }
 

@@ -1,14 +1,14 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import org.junit.jupiter.api.Tag;
-import dev.latchkey.test.internal.database.MySqlServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.club.Club;
 import dev.latchkey.command.Run;
 import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.MySqlServer;
 import java.io.IOException;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An update trigger holds back the migrations that lead to a run, and no others. */
@@ -56,7 +56,9 @@ class TriggerReportIntegrationTests extends ClubProject {
     use(MySqlServer.shared().url(), "");
     compile(Club.Member.class);
     jdbc.execute(MEMBERS + " collate utf8mb4_bin");
-    assertThat(Run.in(project, "encrypt-column").out()).contains("0 plain").doesNotContain("cannot see");
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains("0 plain")
+        .doesNotContain("cannot see");
     String user = schema.substring(0, 20);
     jdbc.execute("create user " + user);
     jdbc.execute("grant select, insert, update on %s.* to %s".formatted(schema, user));

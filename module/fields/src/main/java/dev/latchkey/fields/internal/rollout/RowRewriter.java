@@ -1,6 +1,5 @@
 package dev.latchkey.fields.internal.rollout;
 
-import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
@@ -14,6 +13,7 @@ import dev.latchkey.fields.internal.watch.StartupChecks;
 import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.Reencryption.KeyCounts;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;

@@ -167,7 +167,11 @@ public final class EncryptedColumns {
     private Map<GuardedTable, Verdict> judge() {
       return guards.isEmpty()
           ? Map.of()
-          : StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class), EncryptedColumns.this::isNeeded);
+          : StartupChecks.checkDefinitions(
+              guards,
+              database,
+              beans.getBean(TableProblems.class),
+              EncryptedColumns.this::isNeeded);
     }
 
     /** Also fails for a unique key that compares ciphertexts, unless its column is deployed. */

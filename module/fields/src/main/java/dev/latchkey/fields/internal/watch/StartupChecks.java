@@ -1,6 +1,5 @@
 package dev.latchkey.fields.internal.watch;
 
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,10 @@ public final class StartupChecks {
    * @throws LatchkeyException with the statements for all tables that cannot be written
    */
   static Map<GuardedTable, Verdict> checkDefinitions(
-      List<ColumnGuard> columns, DataSource database, TableProblems problems, Predicate<AttributeColumn> isNeeded) {
+      List<ColumnGuard> columns,
+      DataSource database,
+      TableProblems problems,
+      Predicate<AttributeColumn> isNeeded) {
     Map<GuardedTable, Verdict> unguarded = new LinkedHashMap<>();
     List<Verdict> refused = new ArrayList<>();
     List<GuardedTable> tables = GuardedTable.of(columns);
