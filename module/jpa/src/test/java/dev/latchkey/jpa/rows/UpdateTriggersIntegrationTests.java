@@ -324,7 +324,7 @@ class UpdateTriggersIntegrationTests {
         as(login, ACCEPT),
         application -> {
           Profile.saveFirst(3, application);
-          long old = application.rotate("customers");
+          application.rotate("customers");
           String before = schema.text("select email from profile where id = 1");
 
           for (String keyset : List.of("customers", "index", "customers")) {
@@ -340,6 +340,7 @@ class UpdateTriggersIntegrationTests {
           assertThat(schema.text("select count(*) from audit where email like '%@x'"))
               .isEqualTo("0");
 
+          long old = application.rotate("customers");
           application.keyset("customers").perform(KeyAction.COMPROMISE, old, false, "alice");
           assertThat(attempt("customers", application).complete()).isTrue();
           assertThat(plainRows()).isZero();
