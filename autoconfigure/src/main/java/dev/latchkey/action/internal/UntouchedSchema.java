@@ -81,7 +81,8 @@ final class UntouchedSchema implements BeanPostProcessor {
   /** Protects the databases of a context. A drill has a copy, which it may migrate. */
   static UntouchedSchema protect(ConfigurableApplicationContext context, boolean isDrill) {
     UntouchedSchema schema =
-        new UntouchedSchema(context, isDrill || ProcessKind.usesDevelopersStore(context.getEnvironment()));
+        new UntouchedSchema(
+            context, isDrill || ProcessKind.usesDevelopersStore(context.getEnvironment()));
     context.getBeanFactory().addBeanPostProcessor(schema);
     schema.skipTables(); // a lookup can open the store before any bean exists
     context.addBeanFactoryPostProcessor(

@@ -26,7 +26,7 @@ final class LiquibaseActionIntegrationTests {
   }
 
   @Test
-  void migratesOnlyInDevelopmentAndNeverDrops(@TempDir Path directory) throws Exception {
+  void migratesOnlyInMemoryAndNeverDrops(@TempDir Path directory) throws Exception {
     String url = "jdbc:h2:" + directory.resolve("shop");
     JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
     database.execute("create table orders (id int)");
@@ -44,21 +44,18 @@ final class LiquibaseActionIntegrationTests {
 
     assertThat(act(directory, settings, "--latchkey.action=status").exitsWith(0))
         .contains("it has skipped Liquibase");
-
     act(directory, settings, "--latchkey.action=reencrypt", "--latchkey.keyset=none").exitsWith(2);
 
     assertThat(tables(database)).contains("ORDERS").doesNotContain("DATABASECHANGELOG");
 
-    List<String> development = new ArrayList<>(settings.subList(0, settings.size() - 2));
-    development.add("--latchkey.store.type=file");
-    development.add("--latchkey.store.file.directory=" + directory.resolve("store"));
-    development.add("--latchkey.store.file.key=" + directory.resolve("store.key"));
-    act(directory, development, "--latchkey.action=status").exitsWith(0);
+    List<String> inMemory = settings.stream().map(it -> it.replace(url, "jdbc:h2:mem:a")).toList();
+    ActionJvm action = act(directory, inMemory, "--latchkey.action=status");
 
-    assertThat(tables(database)).contains("ORDERS", "DATABASECHANGELOG");
+    assertThat(action.exitsWith(0) + action.log())
+        .contains("Running Changeset")
+        .doesNotContain("Dropping");
 
-    Application.main(settings.toArray(String[]::new));
-
+    assertThat(act(directory, settings).exitsWith(0)).contains("Dropping");
     assertThat(tables(database)).contains("DATABASECHANGELOG").doesNotContain("ORDERS");
   }
 
