@@ -11,7 +11,10 @@ import org.slf4j.LoggerFactory;
 /** Counts and logs the rows that a run leaves unchanged, with their IDs and never their values. */
 final class FailedRows<I> {
 
-  private static final Logger logger = LoggerFactory.getLogger(Reencryption.class);
+  /** The logger that users know for runs. */
+  static final String LOGGER = "dev.latchkey.reencryption.Reencryption";
+
+  private static final Logger logger = LoggerFactory.getLogger(LOGGER);
 
   /** Gets what would flood the log. */
   private static final Logger further = LoggerFactory.getLogger(FailedRows.class);

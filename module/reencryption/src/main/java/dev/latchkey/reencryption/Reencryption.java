@@ -205,7 +205,7 @@ public final class Reencryption<I> implements KeyReferences {
     Progress<I> sum = new Progress<>(null, true, 0, 0, 0, 0, Map.of());
     LatchkeyException hidden = null;
     List<Part<I>> parts = rows().stream().map(it -> new Part<>(this, it, it.what())).toList();
-    RunHolds holds = holds();
+    RunHolds<Part<?>> holds = holds();
     holds.examine(parts.stream().map(List::<Part<?>>of).toList(), _ -> false);
     for (Part<I> part : parts) {
       Rows<I> reviewed = new RunGates(() -> false).reviewed(part.rows(), decrypts());
@@ -231,16 +231,16 @@ public final class Reencryption<I> implements KeyReferences {
     return sum;
   }
 
-  private RunHolds holds() {
+  private RunHolds<Part<?>> holds() {
     if (decrypts() || column().isEmpty()) {
-      return RunHolds.NONE;
+      return RunHolds.none();
     }
     TriggerFacts facts = registration.triggers.get();
     if (facts == null) {
       facts = new TriggerFacts(new AllowedTriggers(triggers), null, List.of(), List.of(this));
     }
     facts.forget();
-    return new TriggerHolds(facts, /* hasExceptions= */ true, () -> false);
+    return new TriggerHolds<>(facts, /* hasExceptions= */ true, () -> false);
   }
 
   /** Lets {@link #run} judge triggers as the application's other runs do. */

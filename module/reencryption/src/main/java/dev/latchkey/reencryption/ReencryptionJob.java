@@ -540,7 +540,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private void run(JobState state, ReencryptionWork next) {
     TriggerFacts facts = updateTriggers;
     if (facts != null && !state.decryptsData()) {
-      next.obey(new TriggerHolds(facts, !MissedRows.hasRequested(state), next::isStopped));
+      next.obey(new TriggerHolds<>(facts, !MissedRows.hasRequested(state), next::isStopped));
     }
     next.run(
         () -> {

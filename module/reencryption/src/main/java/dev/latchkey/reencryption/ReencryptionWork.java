@@ -49,7 +49,7 @@ final class ReencryptionWork implements Runnable {
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates(this::isStopped);
   private final Throttle throttle = new Throttle(System::nanoTime);
-  private RunHolds holds = RunHolds.NONE;
+  private RunHolds<Part<?>> holds = RunHolds.none();
   private FailedParts failed;
   private @Nullable LatchkeyException hidden;
   private volatile JobProgress progress;
@@ -363,7 +363,7 @@ final class ReencryptionWork implements Runnable {
   }
 
   /** Sets what may keep this work from its tables. Must precede {@link #run}. */
-  void obey(RunHolds tables) {
+  void obey(RunHolds<Part<?>> tables) {
     holds = tables;
   }
 

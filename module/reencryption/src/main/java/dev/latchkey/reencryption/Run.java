@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** One run through ciphertexts: its counts, and what to write next. */
 final class Run<I> {
 
-  private static final Logger logger = LoggerFactory.getLogger(Reencryption.class);
+  private static final Logger logger = LoggerFactory.getLogger(FailedRows.LOGGER);
 
   private static final int LOG_INTERVAL = 100_000;
 

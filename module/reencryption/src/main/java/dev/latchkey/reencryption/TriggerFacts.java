@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.reencryption.TriggerHolds.Content;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
@@ -22,14 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the databases what {@link TriggerHolds} has to know. A stopped run is tried again every few
  * heartbeats, so each attempt reads the catalog, but what the rows have shown is kept.
  */
-final class TriggerFacts {
-
-  /** The rows that a question is about. */
-  enum Content {
-    ANY,
-    PLAINTEXT,
-    CIPHERTEXT
-  }
+final class TriggerFacts implements TriggerHolds.Facts<Part<?>> {
 
   private record Question(String part, Content content, long key) {}
 
@@ -56,12 +50,14 @@ final class TriggerFacts {
     this.registered = registered;
   }
 
-  AllowedTriggers allowed() {
+  @Override
+  public AllowedTriggers allowed() {
     return allowed;
   }
 
   /** Returns what is undecided about a part whose catalog cannot be read. */
-  List<Undecided> unseen(Part<?> part) {
+  @Override
+  public List<Undecided> unseen(Part<?> part) {
     return allowedFor(part).unseen(part.data().table());
   }
 
@@ -69,12 +65,14 @@ final class TriggerFacts {
     return allowed.plus(part.data().allowedTriggers());
   }
 
-  boolean isRegistered() {
+  @Override
+  public boolean isRegistered() {
     return keyset != null;
   }
 
   /** Returns the triggers that the updates of a part would fire, and that are not allowed. */
-  List<Undecided> undecided(Part<?> part) {
+  @Override
+  public List<Undecided> undecided(Part<?> part) {
     Column<?> column = columnOf(part);
     String table = column.sql().table();
     List<String> rewritten = columnsOf(table, any -> true);
@@ -100,12 +98,14 @@ final class TriggerFacts {
         .toList();
   }
 
-  boolean followsCompromise() {
+  @Override
+  public boolean followsCompromise() {
     return keyset != null && keyset.mayUseCompromisedKey();
   }
 
   /** Returns whether searches or a unique constraint would gain from new values in a part. */
-  boolean isAwaited(Part<?> part) {
+  @Override
+  public boolean isAwaited(Part<?> part) {
     String name = part.data().what();
     return keyset != null
         && (keyset.searchesMissOlderRows()
@@ -114,7 +114,8 @@ final class TriggerFacts {
   }
 
   /** Returns whether a part has such a row that needs a new value. Reads up to the first one. */
-  boolean changes(Part<?> part, Content content, BooleanSupplier isStopped) {
+  @Override
+  public boolean changes(Part<?> part, Content content, BooleanSupplier isStopped) {
     Optional<Predicate<StoredRow<?>>> plaintext = plaintextIn(part);
     if (content == Content.PLAINTEXT && plaintext.isEmpty()) {
       return false;
@@ -132,7 +133,8 @@ final class TriggerFacts {
   }
 
   /** Returns the test for plaintext in a column, or in its source; empty if that refuses it. */
-  Optional<Predicate<StoredRow<?>>> plaintextIn(Part<?> part) {
+  @Override
+  public Optional<Predicate<StoredRow<?>>> plaintextIn(Part<?> part) {
     JdbcColumnSql<?> column = columnOf(part).sql();
     return registered.stream()
         .filter(Reencryption::acceptsPlaintext)
@@ -168,11 +170,13 @@ final class TriggerFacts {
   }
 
   /** Forgets what the rows have shown. */
-  void forget() {
+  @Override
+  public void forget() {
     answers.clear();
   }
 
-  boolean remembersRows() {
+  @Override
+  public boolean remembersRows() {
     return !answers.isEmpty();
   }
 }

@@ -1,7 +1,8 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.TriggerFacts.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.SQLException;
@@ -27,29 +28,59 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Triggers that Latchkey cannot see hold back only plaintext rows, and none after a compromise.
  */
-final class TriggerHolds implements RunHolds {
+final class TriggerHolds<P> implements RunHolds<P> {
+
+  /** The rows that a question is about. */
+  enum Content {
+    ANY,
+    PLAINTEXT,
+    CIPHERTEXT
+  }
+
+  /** What the decision rests on. {@link TriggerFacts} describes each answer. */
+  interface Facts<P> {
+    AllowedTriggers allowed();
+
+    List<Undecided> undecided(P part);
+
+    List<Undecided> unseen(P part);
+
+    boolean changes(P part, Content content, BooleanSupplier isStopped);
+
+    Optional<Predicate<StoredRow<?>>> plaintextIn(P part);
+
+    boolean isAwaited(P part);
+
+    boolean followsCompromise();
+
+    boolean isRegistered();
+
+    boolean remembersRows();
+
+    void forget();
+  }
 
   private static final Logger logger = LoggerFactory.getLogger(TriggerHolds.class);
 
-  private final TriggerFacts facts;
+  private final Facts<P> facts;
   private final boolean hasExceptions;
   private final BooleanSupplier isStopped;
 
   /** The triggers that hold back each table that has been judged; empty if none does. */
-  private final Map<List<Part<?>>, List<Undecided>> judged = new LinkedHashMap<>();
+  private final Map<List<P>, List<Undecided>> judged = new LinkedHashMap<>();
 
-  private final Map<Part<?>, List<Undecided>> catalog = new HashMap<>();
+  private final Map<P, List<Undecided>> catalog = new HashMap<>();
 
-  private Predicate<List<Part<?>>> isUnderWay = table -> false;
+  private Predicate<List<P>> isUnderWay = table -> false;
 
-  TriggerHolds(TriggerFacts facts, boolean hasExceptions, BooleanSupplier isStopped) {
+  TriggerHolds(Facts<P> facts, boolean hasExceptions, BooleanSupplier isStopped) {
     this.facts = facts;
     this.hasExceptions = hasExceptions;
     this.isStopped = isStopped;
   }
 
   @Override
-  public void examine(List<List<Part<?>>> tables, Predicate<List<Part<?>>> underWay) {
+  public void examine(List<List<P>> tables, Predicate<List<P>> underWay) {
     isUnderWay = underWay;
     boolean usesOlderAnswers = facts.remembersRows();
     tables.forEach(table -> orLater(() -> !judge(table).isEmpty()));
@@ -77,7 +108,7 @@ final class TriggerHolds implements RunHolds {
   }
 
   @Override
-  public void require(List<Part<?>> table) {
+  public void require(List<P> table) {
     if (!judge(table).isEmpty()) {
       throw refusal(objections());
     }
@@ -85,7 +116,7 @@ final class TriggerHolds implements RunHolds {
 
   /** A column that refuses plaintext does not show which rows have some in another column. */
   @Override
-  public Optional<Left> leftIn(Part<?> part, List<Part<?>> table) {
+  public Optional<Left> leftIn(P part, List<P> table) {
     List<Undecided> unseen =
         table.stream().flatMap(it -> undecided(it).stream()).filter(Undecided::isUnseen).toList();
     return unseen.isEmpty()
@@ -95,13 +126,13 @@ final class TriggerHolds implements RunHolds {
         : Optional.of(new Left(facts.plaintextIn(part).orElse(_ -> true), refusal(unseen)));
   }
 
-  private List<Undecided> judge(List<Part<?>> table) {
+  private List<Undecided> judge(List<P> table) {
     List<Undecided> known = judged.get(table);
     if (known != null) {
       return known;
     }
     List<Undecided> fired = new ArrayList<>();
-    for (Part<?> part : table) {
+    for (P part : table) {
       List<Undecided> triggers = undecided(part).stream().filter(it -> !it.isUnseen()).toList();
       if (!triggers.isEmpty() && facts.changes(part, Content.ANY, isStopped)) {
         fired.addAll(triggers);
@@ -119,7 +150,7 @@ final class TriggerHolds implements RunHolds {
   }
 
   /** If the database refuses to show its catalog, the triggers are unknown. */
-  private List<Undecided> undecided(Part<?> part) {
+  private List<Undecided> undecided(P part) {
     try {
       return catalog.computeIfAbsent(part, facts::undecided);
     } catch (LatchkeyException ex) {
@@ -130,7 +161,7 @@ final class TriggerHolds implements RunHolds {
     }
   }
 
-  private boolean isUrgent(List<Part<?>> table) {
+  private boolean isUrgent(List<P> table) {
     return hasExceptions
         && (facts.followsCompromise()
             || isUnderWay.test(table)
@@ -139,7 +170,7 @@ final class TriggerHolds implements RunHolds {
                     it -> facts.isAwaited(it) && facts.changes(it, Content.CIPHERTEXT, isStopped)));
   }
 
-  private boolean changesPlaintext(List<Part<?>> table) {
+  private boolean changesPlaintext(List<P> table) {
     return table.stream().anyMatch(it -> facts.changes(it, Content.PLAINTEXT, isStopped));
   }
 

@@ -9,7 +9,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.TriggerFacts.Content;
+import dev.latchkey.reencryption.TriggerHolds.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import java.sql.SQLException;
 import java.util.List;
@@ -20,8 +20,8 @@ class TriggerHoldsTests {
   private final TriggerFacts facts = mock();
   private final Part<Long> part = new Part<>(mock(), mock(), "rows of customer.iban");
   private final List<Part<?>> table = List.of(part);
-  private final TriggerHolds holds =
-      new TriggerHolds(facts, /* hasExceptions= */ true, () -> false);
+  private final TriggerHolds<Part<?>> holds =
+      new TriggerHolds<>(facts, /* hasExceptions= */ true, () -> false);
 
   @Test
   void admitsNoPassWhenAnOutageHidesTheTriggers() {
