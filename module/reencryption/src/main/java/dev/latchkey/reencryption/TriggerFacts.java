@@ -1,7 +1,7 @@
 package dev.latchkey.reencryption;
 
-import dev.latchkey.reencryption.TriggerHolds.Content;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.reencryption.TriggerHolds.Content;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;

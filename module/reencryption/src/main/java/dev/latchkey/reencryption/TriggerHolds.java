@@ -1,9 +1,9 @@
 package dev.latchkey.reencryption;
 
-import dev.latchkey.reencryption.internal.jdbc.StoredRow;
-import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
