@@ -28,7 +28,6 @@ import org.springframework.data.relational.core.mapping.RelationalMappingContext
 import org.springframework.data.relational.core.mapping.RelationalPersistentEntity;
 import org.springframework.data.relational.core.mapping.RelationalPersistentProperty;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
-import org.springframework.expression.ExpressionException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 
 /**
@@ -97,8 +96,8 @@ final class EncryptedTables {
                   id == null || id.isEntity() ? List.of() : List.of(sql(id.getColumnName()))));
         }
       }
-    } catch (ExpressionException ex) { // a name that only a request knows is never recorded
-      return found;
+    } catch (RuntimeException ex) { // an expression in a name calls the application's own code
+      return found; // a name that only a request knows is never recorded
     }
     return found;
   }

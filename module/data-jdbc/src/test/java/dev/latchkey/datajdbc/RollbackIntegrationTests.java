@@ -28,6 +28,7 @@ import org.springframework.data.annotation.ReadOnlyProperty;
 import org.springframework.data.jdbc.core.JdbcAggregateTemplate;
 import org.springframework.data.relational.RelationalManagedTypes;
 import org.springframework.data.relational.core.mapping.Embedded;
+import org.springframework.data.relational.core.mapping.Table;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -49,6 +50,15 @@ class RollbackIntegrationTests {
 
   interface Exporter {
     record RollbackCard(@Id Long id, @ReadOnlyProperty String pan) {}
+  }
+
+  @Table("#{T(java.util.Optional).empty().orElseThrow()}")
+  record NamedByRequest(@Id Long id, String text) {}
+
+  @Test
+  void startsWithAnAggregateWhoseTableOnlyARequestKnows() {
+    release(NamedByRequest.class, PostgresServer.shared().url() + "?user=postgres")
+        .run(it -> assertThat(it).hasNotFailed());
   }
 
   @Test
