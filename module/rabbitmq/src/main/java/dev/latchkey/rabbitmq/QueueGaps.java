@@ -13,13 +13,18 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.Queue;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Guards the queues that cannot move to another user. Leased users change all the time, so startup
- * fails, before any listener starts. If an operator changes the user, the status reports the gap.
+ * fails: before any listener starts, or at its end for a queue that is not a bean. If an operator
+ * changes the user, the status reports the gap.
  */
-final class QueueGaps implements SmartLifecycle, ProblemSource {
+final class QueueGaps
+    implements SmartLifecycle, ApplicationListener<ContextRefreshedEvent>, ProblemSource {
 
   private static final ProblemKind GAP = ProblemKind.warning("queue-gap");
 
@@ -31,14 +36,22 @@ final class QueueGaps implements SmartLifecycle, ProblemSource {
   private record Gap(Problem problem, Instant until) {}
 
   private final @Nullable RotatingConnectionFactory connections;
+  private final DeclaredQueues declared;
+  private final ApplicationContext context;
   private final Clock clock;
   private volatile @Nullable Gap last;
 
   /**
    * @param connections null if there is nothing to guard
    */
-  QueueGaps(@Nullable RotatingConnectionFactory connections, Clock clock) {
+  QueueGaps(
+      @Nullable RotatingConnectionFactory connections,
+      DeclaredQueues declared,
+      ApplicationContext context,
+      Clock clock) {
     this.connections = connections;
+    this.declared = declared;
+    this.context = context;
     this.clock = clock;
   }
 
@@ -60,6 +73,14 @@ final class QueueGaps implements SmartLifecycle, ProblemSource {
           FIX);
     }
     connections.onGap(lost -> report(secret, lost));
+  }
+
+  @Override
+  public void onApplicationEvent(ContextRefreshedEvent event) {
+    if (event.getApplicationContext().equals(context)) {
+      declared.complete();
+      start();
+    }
   }
 
   private void report(String secret, List<Queue> lost) {

@@ -19,9 +19,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.rabbitmq.autoconfigure.CachingConnectionFactoryConfigurer;
 import org.springframework.boot.rabbitmq.autoconfigure.ConnectionFactoryCustomizer;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Auto-configuration of RabbitMQ connections that log in with a rotating secret.
@@ -102,15 +105,31 @@ public final class RabbitSecretAutoConfiguration {
   }
 
   @Bean
+  static DeclaredQueues latchkeyRabbitDeclaredQueues() {
+    return new DeclaredQueues();
+  }
+
+  /** Comes first, so that an application can set its own listener instead. */
+  @Bean
+  @ConditionalOnBean(name = TWIN)
+  @Order(Ordered.HIGHEST_PRECEDENCE)
+  static ConnectionFactoryCustomizer latchkeyRabbitTraffic(DeclaredQueues declared) {
+    return factory -> factory.setTrafficListener(declared);
+  }
+
+  @Bean
   @ConditionalOnBean(name = TWIN)
   QueueGaps latchkeyRabbitQueueGaps(
       LatchkeyRabbitProperties properties,
-      @Qualifier("latchkeyRabbitConnectionFactory") ConnectionFactory factory) {
-    return new QueueGaps(
-        !properties.acceptQueueGaps() && factory instanceof RotatingConnectionFactory rotating
-            ? rotating
-            : null,
-        Clock.systemUTC());
+      @Qualifier("latchkeyRabbitConnectionFactory") ConnectionFactory factory,
+      DeclaredQueues declared,
+      ApplicationContext context) {
+    RotatingConnectionFactory guarded = null;
+    if (factory instanceof RotatingConnectionFactory rotating) {
+      rotating.include(declared);
+      guarded = properties.acceptQueueGaps() ? null : rotating;
+    }
+    return new QueueGaps(guarded, declared, context, Clock.systemUTC());
   }
 
   /** Only those that exist: a lookup would create those that are not needed yet. */

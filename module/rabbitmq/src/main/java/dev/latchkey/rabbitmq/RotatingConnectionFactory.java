@@ -4,6 +4,7 @@ import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.secret.RotatingSecret;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,6 +62,7 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   private final ScheduledExecutorService executor;
   private final AtomicReference<String> user;
   private volatile Consumer<List<Queue>> onGap = queues -> {};
+  private volatile DeclaredQueues declared = new DeclaredQueues();
   private volatile CachingConnectionFactory current;
   private volatile boolean closed;
   private volatile @Nullable ApplicationContext context;
@@ -140,16 +142,25 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
     }
     Set<String> heard = queueNames(containers());
     Set<String> heardHere = queueNames(mine());
-    return Stream.concat(
-            beans.getBeansOfType(Queue.class, false, false).values().stream(),
-            beans.getBeansOfType(Declarables.class, false, false).values().stream()
-                .flatMap(each -> each.getDeclarablesByType(Queue.class).stream()))
-        .filter(
-            each ->
-                heardHere.contains(each.getActualName())
-                    ? each.isExclusive() || each.isAutoDelete()
-                    : each.isExclusive() && !heard.contains(each.getActualName()))
+    Stream<Queue> ofBeans =
+        Stream.concat(
+                beans.getBeansOfType(Queue.class, false, false).values().stream(),
+                beans.getBeansOfType(Declarables.class, false, false).values().stream()
+                    .flatMap(each -> each.getDeclarablesByType(Queue.class).stream()))
+            .filter(
+                each ->
+                    heardHere.contains(each.getActualName())
+                        ? each.isExclusive() || each.isAutoDelete()
+                        : each.isExclusive() && !heard.contains(each.getActualName()));
+    Set<String> names = new HashSet<>();
+    return Stream.concat(ofBeans, declared.temporary())
+        .filter(each -> names.add(each.getActualName()))
         .toList();
+  }
+
+  /** Sets the source of the queues that are not beans. */
+  void include(DeclaredQueues queues) {
+    declared = queues;
   }
 
   private static Set<String> queueNames(Stream<AbstractMessageListenerContainer> listeners) {

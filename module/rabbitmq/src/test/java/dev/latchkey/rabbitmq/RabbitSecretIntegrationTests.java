@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -50,7 +51,9 @@ import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.Connection;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionListener;
+import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 import org.springframework.amqp.support.AmqpHeaders;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -228,6 +231,20 @@ final class RabbitSecretIntegrationTests {
     application(properties, Vault.class, Shop.class).close();
     properties.add("latchkey.rabbitmq.accept-queue-gaps=true");
     application(properties, Vault.class, News.class).close();
+  }
+
+  @Test
+  void reportsTheGapOfAQueueThatIsNotABean() {
+    try (ConfigurableApplicationContext application =
+        application(List.of(), Application.class, Bus.class)) {
+      QueueGaps gaps = application.getBean(QueueGaps.class);
+      server.makeUser("user2", PASSWORD + 2);
+
+      rotate(application, "user2", PASSWORD + 2);
+
+      await().until(() -> !gaps.problems().isEmpty());
+      assertThat(gaps.problems()).singleElement().asString().contains("bus.anonymous");
+    }
   }
 
   private static List<String> leased(Duration ttl) {
@@ -667,6 +684,27 @@ final class RabbitSecretIntegrationTests {
                 exchange = @Exchange(name = EXCHANGE, type = "fanout")))
     void receive(String text) {
       received.add(text);
+    }
+  }
+
+  /** Like Spring Cloud Stream's binder, has queues and a listener that are not beans. */
+  static final class Bus implements AutoCloseable {
+
+    private final SimpleMessageListenerContainer listener;
+
+    Bus(ConnectionFactory connections) {
+      Queue anonymous = new Queue("bus.anonymous." + UUID.randomUUID(), false, true, true);
+      Queue group = new Queue("bus.group");
+      new RabbitAdmin(connections).declareQueues(anonymous, group);
+      listener = new SimpleMessageListenerContainer(connections);
+      listener.setQueues(anonymous, group);
+      listener.setMessageListener(_ -> {});
+      listener.start();
+    }
+
+    @Override
+    public void close() {
+      listener.stop();
     }
   }
 
