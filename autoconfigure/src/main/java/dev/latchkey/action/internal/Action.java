@@ -179,6 +179,7 @@ final class Action {
             });
     Parallel.withThreads(rotation::completeReferences);
     owners().forEach(each -> each.data().countWith(() -> {})); // the exit would cut a count short
+    owners().forEach(each -> each.erasureSearch().showProgress(System.err::println));
     rotation.refresh();
     owners().flatMap(each -> each.data().attendedRun().stream()).forEach(Action::tryToLook);
   }

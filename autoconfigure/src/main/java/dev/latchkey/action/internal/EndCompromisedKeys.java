@@ -60,6 +60,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
 
   void destroy() throws InterruptedException {
     for (KeysetOwner each : batch.keysets()) {
+      List<KeyMetadata> keys = compromised(each, KeyState.DESTROY_SCHEDULED);
+      each.erasureSearch().expect(keys.stream().map(KeyMetadata::id).toList());
+    }
+    for (KeysetOwner each : batch.keysets()) {
       destroyTogether(each);
       if (each.data().metadata().active().compromised()) {
         batch.skipUnreplaced(each);
@@ -130,7 +134,7 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     KeysetStatus after = keyset.status();
     for (long id : accepted) {
       String key = Long.toString(id);
-      say(name, key, Outcome.destroyed(id, after), List.of());
+      say(name, key, Outcome.destroyed(id, after), keyset.erasureSearch().takeGaps(id));
       if (after.metadata().isErased(id)) {
         batch.done();
       } else {

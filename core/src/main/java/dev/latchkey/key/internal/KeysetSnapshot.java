@@ -4,6 +4,13 @@ import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.Parameters;
+import com.google.crypto.tink.PrivateKey;
+import com.google.crypto.tink.aead.AeadKey;
+import com.google.crypto.tink.daead.DeterministicAeadKey;
+import com.google.crypto.tink.hybrid.HybridPublicKey;
+import com.google.crypto.tink.mac.MacKey;
+import com.google.crypto.tink.signature.SignaturePublicKey;
+import com.google.crypto.tink.util.Bytes;
 import dev.latchkey.key.DestroyedKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -11,8 +18,10 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.SigningKey;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -94,6 +103,21 @@ public record KeysetSnapshot(
   /** The keys that are in a KMS and not destroyed, by id. They hold nothing secret. */
   public Map<Long, RemoteKey> remoteKeys() {
     return TinkKeys.remoteKeys(handle);
+  }
+
+  /** Returns the bytes with which all outputs of a key begin, in hexadecimal; empty if none do. */
+  public Optional<String> outputPrefix(long id) {
+    Key key = keys().get((int) id);
+    Bytes prefix =
+        switch (key instanceof PrivateKey pair ? pair.getPublicKey() : key) {
+          case AeadKey aead -> aead.getOutputPrefix();
+          case DeterministicAeadKey aead -> aead.getOutputPrefix();
+          case HybridPublicKey hybrid -> hybrid.getOutputPrefix();
+          case MacKey mac -> mac.getOutputPrefix();
+          case SignaturePublicKey signature -> signature.getOutputPrefix();
+          case null, default -> Bytes.copyFrom(new byte[0]);
+        };
+    return Optional.of(HexFormat.of().formatHex(prefix.toByteArray())).filter(it -> !it.isEmpty());
   }
 
   /** Whether a key decrypts or verifies. */

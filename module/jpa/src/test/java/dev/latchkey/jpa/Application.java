@@ -38,6 +38,7 @@ public record Application(ApplicationContext context) {
             "latchkey.store.file.directory=" + keys.resolve("store"),
             "latchkey.store.file.key=" + keys.resolve("key"),
             "latchkey.rotation.recent-use=0s",
+            "latchkey.reencryption.unsearched-tables=" + schema.otherTables(),
             "latchkey.keysets.customers.rotation.decrypt-for=30d",
             "latchkey.keysets.customers.rotation.destroy-after=10ms",
             "latchkey.keysets.index.template=HMAC_SHA256_PRF",

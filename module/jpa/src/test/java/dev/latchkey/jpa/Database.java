@@ -1,8 +1,12 @@
 package dev.latchkey.jpa;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -13,6 +17,8 @@ public enum Database {
   MARIADB,
   /** Cuts values off instead of refusing them. */
   LENIENT_MARIADB;
+
+  private static final Set<String> NAMES = ConcurrentHashMap.newKeySet();
 
   /** An empty schema of its own. */
   public record Schema(String url, String user) {
@@ -28,6 +34,14 @@ public enum Database {
       return this;
     }
 
+    /** Lists the tables of other tests, which the search before an erasure would read too. */
+    public String otherTables() {
+      return NAMES.stream()
+          .filter(it -> !url.contains(it))
+          .map(it -> it + ".*")
+          .collect(joining(","));
+    }
+
     public String text(String query) {
       return jdbc().sql(query).query(String.class).single();
     }
@@ -35,6 +49,7 @@ public enum Database {
 
   public Schema create() {
     String name = "s" + UUID.randomUUID().toString().replace("-", "");
+    NAMES.add(name);
     return switch (this) {
       case H2 -> new Schema("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(name), "sa");
       case POSTGRESQL -> {

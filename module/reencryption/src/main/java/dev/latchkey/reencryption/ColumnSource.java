@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.DataSources;
 import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.ColumnWriter;
@@ -53,7 +54,8 @@ record ColumnSource<I>(
       Predicate<byte[]> isOfKey,
       int batch,
       TableCounter table,
-      List<ColumnSource<?>> declared) {
+      List<ColumnSource<?>> declared,
+      UnsearchedTables unsearched) {
     ToLongBiFunction<Column<I>, TableCounter> ofKey =
         (column, shared) -> {
           if (shared.stoppedAt().isPresent()) {
@@ -67,7 +69,8 @@ record ColumnSource<I>(
     List<Column<I>> columns = visible();
     long sum = columns.stream().mapToLong(each -> ofKey.applyAsLong(each, table)).sum();
     if (sum == 0 && prefix != null && !columns.isEmpty()) {
-      elsewhere(columns, declared, each -> ofKey.applyAsLong(each, TableCounter.alone()))
+      elsewhere(
+              columns, declared, unsearched, each -> ofKey.applyAsLong(each, TableCounter.alone()))
           .ifPresent(ColumnSource::fail);
     }
     return sum;
@@ -75,13 +78,16 @@ record ColumnSource<I>(
 
   /** Checks a count of zero, which otherwise rests on what is declared about tenants. */
   private Optional<LatchkeyException> elsewhere(
-      List<Column<I>> columns, List<ColumnSource<?>> declared, ToLongFunction<Column<I>> ofKey) {
+      List<Column<I>> columns,
+      List<ColumnSource<?>> declared,
+      UnsearchedTables unsearched,
+      ToLongFunction<Column<I>> ofKey) {
     Stream<Column<?>> counted =
         declared.stream()
             .filter(each -> !each.table().equals(table()) && isNamesake(each))
             .flatMap(each -> each.columns().stream());
     Column<I> first = columns.get(0);
-    return OtherTenants.inOtherSchemas(columns, counted, ofKey)
+    return OtherTenants.inOtherSchemas(columns, counted, unsearched::contains, ofKey)
         .or(
             () ->
                 first.route().hasReplicas()

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.column.SharedCount;
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.PrefixCounter;
 import dev.latchkey.reencryption.internal.jdbc.TableCounter;
@@ -21,6 +22,7 @@ final class CountsByTable implements SharedCount {
   private final KeysetId keyset;
   private final List<Reencryption<?>> data = new ArrayList<>();
   private final Map<Reencryption<?>, TableCounter> counters;
+  private UnsearchedTables unsearched = UnsearchedTables.NONE;
   private @Nullable Row first;
 
   CountsByTable(KeysetId keyset, List<KeyReferences> sources, List<Long> keys, boolean stopsEarly) {
@@ -39,6 +41,12 @@ final class CountsByTable implements SharedCount {
                     keys.stream().map(Reencryption::prefixOf).toList(),
                     () -> Reencryption.prefixOf(data.get(0).primaryKeyId()),
                     stopsEarly));
+  }
+
+  /** Lets the values of these tables keep no key, although they have the name of a declared one. */
+  CountsByTable without(UnsearchedTables tables) {
+    unsearched = tables;
+    return this;
   }
 
   /** Returns what counts the rows of a part for a display of progress, and never throws. */
@@ -93,7 +101,11 @@ final class CountsByTable implements SharedCount {
     }
     long count =
         ((Reencryption<?>) source)
-            .count(key, table, data.stream().<ColumnSource<?>>map(CountsByTable::source).toList());
+            .count(
+                key,
+                table,
+                data.stream().<ColumnSource<?>>map(CountsByTable::source).toList(),
+                unsearched);
     table.stoppedAt().ifPresent(row -> first = found(row, table));
     return count;
   }

@@ -6,6 +6,7 @@ import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.AttributeData;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
@@ -437,10 +438,13 @@ public final class Reencryption<I> implements KeyReferences {
    */
   @Override
   public long count(KeysetId keyset, long keyId) {
-    return covers(keyset) ? count(keyId, TableCounter.alone(), List.of()) : 0;
+    return covers(keyset)
+        ? count(keyId, TableCounter.alone(), List.of(), UnsearchedTables.NONE)
+        : 0;
   }
 
-  long count(long keyId, TableCounter table, List<ColumnSource<?>> declared) {
+  long count(
+      long keyId, TableCounter table, List<ColumnSource<?>> declared, UnsearchedTables unsearched) {
     boolean hasId = reencryptor.identifies(keyId); // else all without an ID may be of this key
     OptionalLong id = hasId ? OptionalLong.of(keyId) : OptionalLong.empty();
     return source.count(
@@ -448,7 +452,8 @@ public final class Reencryption<I> implements KeyReferences {
         each -> reencryptor.keyId(each).equals(id),
         batch,
         table,
-        declared);
+        declared,
+        unsearched);
   }
 
   static byte[] prefixOf(long keyId) {

@@ -7,6 +7,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.TenantRoutes;
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.store.Backend;
 import java.util.LinkedHashMap;
@@ -56,12 +57,22 @@ public final class ReencryptionAutoConfiguration {
             .bind("latchkey.rotation.several-databases", Boolean.class)
             .orElse(false),
         AllowedTriggers.in(environment),
+        UnsearchedTables.in(environment),
         () -> declared(beans),
         () ->
             EveryBean.of(ReencryptionSource.class, beans).values().stream()
                 .flatMap(source -> source.reencryptions().stream())
                 .map(each -> each.withDefaultTenants(tenants::getIfAvailable)),
         counters.stream().toList());
+  }
+
+  @Bean
+  DatabaseSearch latchkeyDatabaseSearch(
+      RotationService rotation,
+      ReencryptionJobs jobs,
+      ListableBeanFactory beans,
+      Environment environment) {
+    return new DatabaseSearch(rotation, jobs, beans, UnsearchedTables.in(environment));
   }
 
   @Bean

@@ -11,6 +11,7 @@ import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumns;
@@ -45,6 +46,7 @@ final class ReencryptionJobs
 
   private final boolean hasSeveralDatabases;
   private final AllowedTriggers allowedTriggers;
+  private final UnsearchedTables unsearched;
   private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
   private final List<ColumnCounter> counters;
@@ -69,6 +71,7 @@ final class ReencryptionJobs
       Supplier<Backend> store,
       boolean hasSeveralDatabases,
       AllowedTriggers allowedTriggers,
+      UnsearchedTables unsearched,
       Supplier<Map<String, Reencryption<?>>> beans,
       Supplier<Stream<Reencryption<?>>> found,
       List<ColumnCounter> counters) {
@@ -79,6 +82,7 @@ final class ReencryptionJobs
     this.store = store;
     this.hasSeveralDatabases = hasSeveralDatabases;
     this.allowedTriggers = allowedTriggers;
+    this.unsearched = unsearched;
     this.beans = beans;
     this.found = found;
   }
@@ -152,7 +156,15 @@ final class ReencryptionJobs
         .ifPresent(it -> rotation.addReferences(data.keyset(), ReferenceSource.unlisted(it)));
     rotation
         .owned(data.keyset())
-        .ifPresent(owner -> owner.data().ask().together(CountsByTable::new));
+        .ifPresent(
+            owner ->
+                owner
+                    .data()
+                    .ask()
+                    .together(
+                        (keyset, sources, keys, stopsEarly) ->
+                            new CountsByTable(keyset, sources, keys, stopsEarly)
+                                .without(unsearched)));
     rotation.owned(data.keyset()).ifPresent(owner -> addDatabase(data, owner));
     rotation.owned(data.keyset()).ifPresent(owner -> data.stopFor(triggersOf(owner)));
   }

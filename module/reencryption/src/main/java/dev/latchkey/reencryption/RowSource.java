@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.reencryption.internal.UnsearchedTables;
 import dev.latchkey.reencryption.internal.jdbc.TableCounter;
 import java.util.Iterator;
 import java.util.List;
@@ -41,7 +42,8 @@ interface RowSource<I> {
       Predicate<byte[]> isOfKey,
       int batch,
       TableCounter table,
-      List<ColumnSource<?>> declared);
+      List<ColumnSource<?>> declared,
+      UnsearchedTables unsearched);
 
   /**
    * Whether a unique constraint or index covers the values, also with others or in part.
@@ -79,7 +81,8 @@ interface RowSource<I> {
         Predicate<byte[]> isOfKey,
         int batch,
         TableCounter table,
-        List<ColumnSource<?>> declared) {
+        List<ColumnSource<?>> declared,
+        UnsearchedTables unsearched) {
       OptionalLong counted =
           prefix == null ? OptionalLong.empty() : ciphertexts.countStartingWith(prefix);
       return counted.orElseGet(() -> read(isOfKey, batch));

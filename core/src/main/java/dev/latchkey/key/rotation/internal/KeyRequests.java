@@ -55,7 +55,7 @@ record KeyRequests(
         : data.ask().waiting();
   }
 
-  /** Counts the references to all keys that a destruction of these keys can remove. */
+  /** Counts and searches the references to all keys that a destruction of these keys can remove. */
   Inquiry prepareDestruction(List<Long> keys) {
     Instant now = keyset.storeTime();
     List<Long> counted = new ArrayList<>(destroyable(keys, now));
@@ -63,7 +63,7 @@ record KeyRequests(
       counted.addAll(requestedBesides(keys, now));
     }
     counted.removeIf(key -> keyset.metadata().state(key).orElse(null) == KeyState.DESTROYED);
-    return data.ask().beforeEnding(counted);
+    return steps.search().beforeErasing(counted, data.ask().beforeEnding(counted));
   }
 
   /**
@@ -128,7 +128,7 @@ record KeyRequests(
       if (failure != null) {
         throw failure;
       }
-      return List.of();
+      return steps.search().takeGaps(key);
     }
     if (action == KeyAction.ROTATE && !force) {
       Verdict ignored = inquiry.mayRotate(); // the planner sees the result

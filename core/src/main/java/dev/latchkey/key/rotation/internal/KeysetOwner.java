@@ -69,6 +69,7 @@ public final class KeysetOwner implements Rotator {
   private final StrandedData stranded;
   private final KeysetRegistry registry;
   private final KeyDestroyer destroyer;
+  private final ErasureSearch search;
   private final OldGenerations oldGenerations;
   private final Rewrapper rewrapper;
   private final Restorer restorer;
@@ -160,6 +161,7 @@ public final class KeysetOwner implements Rotator {
           uses.rowsMoved();
         });
     destroyer = new KeyDestroyer(keyset, writer, erasure, receipts, remoteKeys, events, clock);
+    search = new ErasureSearch(keyset, definition, data, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
 
@@ -171,7 +173,17 @@ public final class KeysetOwner implements Rotator {
     restorer = new Restorer(keyset, writer, repository, receipts, keptKeys, events);
     steps =
         new KeysetSteps(
-            definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
+            definition,
+            keyset,
+            writer,
+            rule,
+            publicHalf,
+            usage,
+            data,
+            search,
+            remoteKeys,
+            trust,
+            events);
     spares = new SpareSupply(steps);
     requests = new KeyRequests(keyset, steps, spares, data, destroyer, uses, events);
     report =
@@ -310,6 +322,9 @@ public final class KeysetOwner implements Rotator {
   @Override
   public void refresh() {
     refresh(data.ask().waiting());
+    if (purpose == Purpose.SERVICE && search.searchPlanned(/* waits= */ false)) {
+      refresh(data.ask().waiting());
+    }
   }
 
   @Override
@@ -476,12 +491,20 @@ public final class KeysetOwner implements Rotator {
 
   /** Whether a refresh has left work for {@link #takePostponedSteps()}. */
   public boolean hasPostponedSteps() {
-    return data.ask().hasPostponed() || !data.databases().areIdentified();
+    return data.ask().hasPostponed() || !data.databases().areIdentified() || search.isDue();
   }
 
   /** Asks the databases, and takes the steps that they allow. Refreshes continue meanwhile. */
   public void takePostponedSteps() {
     data.identifyDatabases();
+    answerPostponed();
+    if (search.searchPlanned(/* waits= */ true)) {
+      refreshKeys();
+      answerPostponed();
+    }
+  }
+
+  private void answerPostponed() {
     for (int round = 2 * keyset.metadata().keys().size(); round > 0; round--) {
       Inquiry answered = data.ask().answerPostponed().orElse(null);
       if (answered == null) {
@@ -664,6 +687,11 @@ public final class KeysetOwner implements Rotator {
   /** Lists the steps in the store and the KMS that destroy a key, in order. Changes nothing. */
   public List<ErasureStep> erasureSteps() {
     return destroyer.steps();
+  }
+
+  /** Returns the search of the databases that precedes the erasure of its keys. */
+  public ErasureSearch erasureSearch() {
+    return search;
   }
 
   /** The data that is encrypted with the keyset. */

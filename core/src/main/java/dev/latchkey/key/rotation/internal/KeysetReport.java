@@ -134,6 +134,7 @@ record KeysetReport(
     return Stream.of(
             data.attention().stream(),
             steps.attention().stream(),
+            steps.search().problems().stream(),
             compromisedKeys().stream(),
             stranded.attention(keyset.metadata()).stream(),
             registry.rejections(name()).entrySet().stream()

@@ -19,8 +19,10 @@ import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
 import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the steps of one keyset with what this instance knows, and takes those that are due. */
 record KeysetSteps(
@@ -31,6 +33,7 @@ record KeysetSteps(
     PublicHalfPublisher publicHalf,
     SharedUsage usage,
     KeysetData data,
+    ErasureSearch search,
     RemoteKeys remoteKeys,
     ClockTrust trust,
     RotationEvents events) {
@@ -71,7 +74,9 @@ record KeysetSteps(
   }
 
   private Step next(Instant storeNow) {
-    Step next = planner(storeNow).next(operations(), data.keysThatStay());
+    Set<Long> staying = new HashSet<>(data.keysThatStay());
+    staying.addAll(search.waiting());
+    Step next = planner(storeNow).next(operations(), staying);
     Optional<Step.Block> obstacle =
         next.endsUse()
             ? data.obstacleToEnding(Objects.requireNonNull(next.key()))
@@ -226,7 +231,9 @@ record KeysetSteps(
 
   private Verdict verdictOn(Step step, Inquiry inquiry) {
     if (step.endsUse()) {
-      return inquiry.mayEnd(Objects.requireNonNull(step.key()));
+      long key = Objects.requireNonNull(step.key());
+      Verdict counted = inquiry.mayEnd(key);
+      return counted.isYes() && step.action() == Action.DESTROY ? search.mayBegin(key) : counted;
     }
     boolean movesNextColumn = step.action() == Action.ADD_SPARE && !data.pairs().isEmpty();
     return step.promotes() || movesNextColumn ? inquiry.mayRotate() : Verdict.YES;

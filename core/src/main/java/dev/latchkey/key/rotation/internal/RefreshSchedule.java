@@ -146,10 +146,11 @@ public final class RefreshSchedule {
             .map(it -> onDemand("Rotation of keyset " + it.name(), it::takeDueRotation).refresh()));
   }
 
-  /** Steps that wait for a database are taken on a thread of their own, if there is any data. */
+  /** Steps that wait for a database are taken on a thread of their own, if there may be any. */
   private Following followOwned(KeysetOwner keyset, List<Runnable> afterStartup) {
-    Runnable postponed =
-        keyset.data().isEmpty() ? keyset::takePostponedSteps : inTheBackground(keyset);
+    boolean mayAsk =
+        !keyset.data().isEmpty() || keyset.definition().policy().destroyAfter() != null;
+    Runnable postponed = mayAsk ? inTheBackground(keyset) : keyset::takePostponedSteps;
     Runnable askDatabases =
         () -> {
           if (keyset.hasPostponedSteps()) {

@@ -106,21 +106,24 @@ class TableReadsIntegrationTests {
     passDays(2, application);
     assertThat(customers.status().metadata().state(old)).hasValue(KeyState.DESTROY_SCHEDULED);
     passDays(2, application);
+    assertThat(application.keyset("invoices").status().references().get(overdue))
+        .extracting("count", "complete")
+        .containsExactly(1L, false);
+    // the longest delay of the search
+    application.context().getBean(ApplicationTime.class).advance(Duration.ofHours(1));
+    customers.takePostponedSteps();
     await().until(() -> customers.status().metadata().isErased(old));
 
     assertThat(statements).filteredOn(it -> it.matches(FIRST_PAGE)).as("the pass").hasSize(1);
     assertThat(counts("person"))
-        .as("the total, the final count, and a count for each of three steps")
-        .hasSize(5);
+        .as("the total, the final count, one for each of three steps, and one before the search")
+        .hasSize(6);
     assertThat(counts("invoice"))
         .as("a key that keeps its row")
         .singleElement()
         .asString()
         .startsWith("select case");
     assertThat(statements).filteredOn(it -> it.matches(".* from invoice .*id = \\?.*")).hasSize(1);
-    assertThat(application.keyset("invoices").status().references().get(overdue))
-        .extracting("count", "complete")
-        .containsExactly(1L, false);
 
     statements.clear();
     customers.inspect();

@@ -93,8 +93,9 @@ final class ExposedShop implements AutoCloseable {
         app.payments-key=${vault@secret/shop/prod#payments-key}
         latchkey.owner=shop-prod
         latchkey.backup.public-key=classpath:backup-key.json
+        latchkey.reencryption.unsearched-tables=%s
         """
-            .formatted(postgres.url(), user));
+            .formatted(postgres.url(), user, tablesOfOtherTests()));
     latchkey(
         "./latchkeyw backup keygen --private-key ~/offline.json --public-key src/main/resources/backup-key.json",
         "");
@@ -193,6 +194,14 @@ final class ExposedShop implements AutoCloseable {
         .update();
     String url = PostgresServer.shared().url();
     return "%s%scurrentSchema=%s_copy".formatted(url, url.contains("?") ? "&" : "?", user);
+  }
+
+  /** A destruction would name these, since the server is shared. */
+  private String tablesOfOtherTests() {
+    return sql.sql("select string_agg(nspname || '.*', ',') from pg_namespace where nspname !~ ?")
+        .param("^(pg_|%s$|%s_copy$)".formatted(user, user))
+        .query(String.class)
+        .single();
   }
 
   /** Runs a line that begins with {@code java -jar}. */

@@ -102,6 +102,8 @@ record Application(Database database, Path key, boolean automatic, List<String> 
             "latchkey.refresh.interval=1h",
             // the checks read all rows, which would otherwise protect their keys
             "latchkey.rotation.recent-use=0s",
+            // these stand for a dump outside of the database
+            "latchkey.reencryption.unsearched-tables=customer_dump,invoice_dump,member_dump",
             "latchkey.keysets.values.template=AES256_GCM",
             "latchkey.keysets.indexes.template=HMAC_SHA256_PRF",
             "management.endpoints.web.exposure.include=rotation",

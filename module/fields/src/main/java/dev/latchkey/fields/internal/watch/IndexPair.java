@@ -285,6 +285,6 @@ final class IndexPair implements ColumnPair, Followed {
     return tenants.isEmpty()
         ? Optional.empty()
         : OtherTenants.inOtherSchemas(
-            tenants, Stream.empty(), other -> probe(other, keys).indexed(1).size());
+            tenants, Stream.empty(), _ -> false, other -> probe(other, keys).indexed(1).size());
   }
 }

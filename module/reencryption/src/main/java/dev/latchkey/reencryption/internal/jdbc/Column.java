@@ -125,7 +125,9 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return query(
         "counted",
         connection -> {
-          requirePrimary(connection);
+          if (!sql.isOfAllColumns()) { // a search looks for old rows, which a replica has too
+            requirePrimary(connection);
+          }
           return work.with(connection);
         });
   }

@@ -54,6 +54,31 @@ record IndexedKey(Column<?> column, Connection connection) {
     return Optional.empty();
   }
 
+  /** Returns the first columns of any unique key, as far as they can be compared. */
+  Optional<IdColumns<List<Object>>> any() throws SQLException {
+    if (!Dialects.of(connection).comparesAsItSorts()) {
+      return Optional.empty();
+    }
+    for (TableIndex index :
+        keys(column.entry(connection).indexes().stream().filter(this::sortsAllRows))) {
+      List<String> names = index.parts().stream().map(TableIndex.Part::expression).toList();
+      for (int length = names.size(); length > 0; length--) {
+        Optional<IdColumns<List<Object>>> key = typed(names.subList(0, length));
+        if (key.isPresent()) {
+          return key;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<TableIndex> keys(Stream<TableIndex> indexes) {
+    return indexes
+        .filter(TableIndex::isReferable)
+        .sorted(Comparator.comparing(it -> it.state() != TableIndex.State.FIXED))
+        .toList();
+  }
+
   /** The primary key comes first. The columns of an index that is not unique often change. */
   private List<List<String>> candidates() throws SQLException {
     if (!Dialects.of(connection).comparesAsItSorts()) {
@@ -65,9 +90,7 @@ record IndexedKey(Column<?> column, Connection connection) {
     if (indexes.stream().map(this::columnsUpToId).anyMatch(id::equals)) {
       return List.of();
     }
-    return indexes.stream()
-        .filter(TableIndex::isReferable)
-        .sorted(Comparator.comparing(it -> it.state() != TableIndex.State.FIXED))
+    return keys(indexes.stream()).stream()
         .map(this::columnsUpToId)
         .filter(names -> names.containsAll(id))
         .toList();

@@ -41,6 +41,8 @@ public record JdbcColumnSql<I>(
   /** A column that an update sets and compares. */
   record Assigned(JdbcColumnSql<?> sql, boolean isText, boolean isSourceText) {}
 
+  private static final String ALL = "*";
+
   private static final Pattern COLUMN = Pattern.compile(SqlName.PART);
   private static final Pattern TABLE = Pattern.compile(SqlName.QUALIFIED);
 
@@ -53,6 +55,17 @@ public record JdbcColumnSql<I>(
     require(COLUMN, "column", column);
     return new JdbcColumnSql<>(
         table, id, id, column, column, List.of(), List.of(), List.of(), List.of());
+  }
+
+  /** Returns the statements for a whole table, whose key is not known yet. */
+  static JdbcColumnSql<?> ofAllColumns(SqlName table) {
+    IdColumns<Object> id = IdColumns.of(ALL, Object.class);
+    return new JdbcColumnSql<>(
+        table.text(), id, id, ALL, ALL, List.of(), List.of(), List.of(), List.of());
+  }
+
+  boolean isOfAllColumns() {
+    return column.equals(ALL);
   }
 
   public JdbcColumnSql<I> with(String... columns) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -103,7 +104,10 @@ public final class OtherTenants {
    * @param ofKey counts the ciphertexts of that key
    */
   public static <I> Optional<LatchkeyException> inOtherSchemas(
-      List<Column<I>> tenants, Stream<Column<?>> declared, ToLongFunction<Column<I>> ofKey) {
+      List<Column<I>> tenants,
+      Stream<Column<?>> declared,
+      Predicate<Relation> isLeftOut,
+      ToLongFunction<Column<I>> ofKey) {
     Column<I> any = tenants.get(0);
     Map<String, Relation> namesakes = any.query("counted", each -> any.entry(each).namesakes());
     if (namesakes.size() < 2) {
@@ -118,7 +122,9 @@ public final class OtherTenants {
                     .ifPresent(reached::add));
     for (Map.Entry<String, Relation> each : namesakes.entrySet()) {
       Column<I> other = new Column<>(any.sql().in(each.getKey()), any.encoding(), any.route());
-      if (!reached.contains(each.getValue()) && hasAny(other, ofKey)) {
+      if (!reached.contains(each.getValue())
+          && !isLeftOut.test(each.getValue())
+          && hasAny(other, ofKey)) {
         return Optional.of(
             any.on(Route.to(any.route().dataSource()))
                 .hidden(

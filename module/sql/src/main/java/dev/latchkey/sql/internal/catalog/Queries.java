@@ -54,7 +54,7 @@ public record Queries(Connection connection) {
     return !all(sql, row -> true, parameters).isEmpty();
   }
 
-  private static <T> List<T> read(ResultSet result, RowMapper<T> mapper) throws SQLException {
+  static <T> List<T> read(ResultSet result, RowMapper<T> mapper) throws SQLException {
     List<T> rows = new ArrayList<>();
     try (result) {
       while (result.next()) {
@@ -96,7 +96,7 @@ public record Queries(Connection connection) {
         table.name());
   }
 
-  private static Relation relation(ResultSet row) throws SQLException {
+  static Relation relation(ResultSet row) throws SQLException {
     Relation table =
         Relation.table(
             row.getString("TABLE_CAT"), row.getString("TABLE_SCHEM"), row.getString("TABLE_NAME"));

@@ -1,6 +1,7 @@
 package dev.latchkey.sql.internal.dialect;
 
 import dev.latchkey.sql.internal.catalog.Dialect;
+import dev.latchkey.sql.internal.catalog.StoredTables;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +21,15 @@ public final class Dialects {
       case "Oracle" -> new OracleDialect(connection);
       case "Microsoft SQL Server" -> new SqlServerDialect(connection);
       default -> new Dialect(connection);
+    };
+  }
+
+  /** Returns the list of all tables in a connection's database. */
+  public static StoredTables tables(Connection connection) throws SQLException {
+    return switch (of(connection)) {
+      case PostgresDialect dialect -> new PostgresTables(dialect);
+      case MySqlDialect dialect -> new MySqlTables(dialect);
+      case Dialect dialect -> new StoredTables(dialect);
     };
   }
 

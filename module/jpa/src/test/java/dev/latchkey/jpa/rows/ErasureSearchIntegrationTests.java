@@ -1,0 +1,441 @@
+package dev.latchkey.jpa.rows;
+
+import static dev.latchkey.jpa.Application.refusal;
+import static dev.latchkey.jpa.Application.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.crypto.tink.Aead;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.jpa.Application;
+import dev.latchkey.jpa.Database;
+import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.jpa.Entities;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.reencryption.Tenants;
+import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.MySqlServer;
+import dev.latchkey.test.internal.database.PostgresServer;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.security.GeneralSecurityException;
+import java.sql.PreparedStatement;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** No key is erased while a table of the application's database has its outputs. */
+class ErasureSearchIntegrationTests {
+
+  private static final String PERSON = "(id bigint primary key, email varchar(400))";
+
+  /** Names the database, its login, and the prefix of its further schemas and roles. */
+  private final String name = "e" + UUID.randomUUID().toString().replace("-", "").substring(0, 12);
+
+  private Schema admin = new Schema("", "");
+  private String login = name;
+  private long old;
+  private byte[] output = {};
+
+  @Entity(name = "person")
+  static class Person {
+    @Id long id = 1;
+
+    @Encrypted("customers")
+    String email = "mike@example.com";
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB", "H2"})
+  void keepsAKeyUntilNoTableHasItsValues(Database database) {
+    create(database);
+    assertKeptUntilNoTableHasValues();
+  }
+
+  @Test
+  @Tag("mysql")
+  void keepsAKeyUntilNoTableHasItsValuesOnMySql() {
+    createOnMySql(MySqlServer.shared().url());
+    assertKeptUntilNoTableHasValues();
+  }
+
+  private void assertKeptUntilNoTableHasValues() {
+    String bytes = isPostgres() ? "bytea" : "varbinary(200)";
+    admin.execute(
+        "create table person_archive " + PERSON,
+        "create table person_history (entry %s)".formatted(isPostgres() ? "jsonb" : "json"),
+        "create table own_values (tenant varchar(9), id bigint, raw %s, encoded text, primary key (tenant, id))"
+            .formatted(bytes),
+        "create table waived " + PERSON,
+        "create view waived_view as select * from waived");
+    run(
+        application(Person.class)
+            .withPropertyValues("latchkey.reencryption.unsearched-tables=waived"),
+        application -> {
+          application.save(new Person());
+          admin.execute(
+              "insert into person_archive select id, email from person",
+              "insert into waived select id, email from person");
+          schedule(application);
+          assertRefused(application, "column email of table", "person_archive");
+
+          recordHistory();
+          assertRefused(application, "column entry of table", "person_history");
+
+          admin.execute(
+              "delete from person_history",
+              "alter table person add former varchar(400)",
+              "update person set former = (select email from waived)");
+          assertRefused(application, "column former of table");
+          admin.execute("update person set former = null");
+
+          findsEachEncodingInTheLastRange(application);
+          admin.execute("delete from own_values where id > 10");
+          addLookalikes();
+          assertThat(destroy(application)).isEmpty();
+          assertThat(application.find(Person.class, 1L).email).isEqualTo("mike@example.com");
+        });
+  }
+
+  /** Deletes the archive, whose trigger keeps each row as JSON. */
+  private void recordHistory() {
+    String trigger = "create trigger keep after delete on person_archive for each row ";
+    if (isPostgres()) {
+      admin.execute(
+          "create function keep() returns trigger language plpgsql as $$ begin insert into person_history values (to_jsonb(old)); return null; end $$",
+          trigger + "execute function keep()");
+    } else if (isH2()) {
+      admin.execute("insert into person_history select json_object('email': email) from waived");
+    } else {
+      admin.execute(
+          trigger + "insert into person_history values (json_object('email', old.email))");
+    }
+    admin.execute("delete from person_archive");
+  }
+
+  private void findsEachEncodingInTheLastRange(Application application) {
+    admin.execute("create table digits (d int)");
+    admin.execute("insert into digits values (0), (1), (2), (3), (4), (5), (6), (7), (8), (9)");
+    admin.execute(
+        "insert into own_values (tenant, id) select concat('t', a.d), b.d * 100 + c.d * 10 + e.d from digits a, digits b, digits c, digits e where a.d < 4");
+    HexFormat hex = HexFormat.of();
+    for (Object value :
+        List.of(
+            output,
+            Base64.getEncoder().encodeToString(output),
+            Base64.getUrlEncoder().withoutPadding().encodeToString(output),
+            hex.formatHex(output),
+            hex.withUpperCase().formatHex(output),
+            "{\"iban\": \"\\\\x%s\"}".formatted(hex.formatHex(output)))) {
+      String column = value instanceof String ? "encoded" : "raw";
+      store(column, 999, value);
+      assertRefused(application, "column %s of table".formatted(column), "own_values");
+      admin.execute("update own_values set raw = null, encoded = null where id = 999");
+    }
+  }
+
+  /** Adds an ID that begins like the key, outputs of a neighbor, and text that has the prefix. */
+  private void addLookalikes() {
+    byte[] neighbor = output.clone();
+    neighbor[4] ^= 1;
+    store("raw", 0, Arrays.copyOf(output, 16));
+    store("encoded", 0, HexFormat.of().formatHex(output, 0, 16));
+    store("raw", 1, neighbor);
+    store("encoded", 1, "lk:" + Base64.getEncoder().encodeToString(neighbor));
+    store("encoded", 2, "QUJD" + Base64.getEncoder().encodeToString(output));
+  }
+
+  private void store(String column, long id, Object value) {
+    String update = "update own_values set %s = ? where tenant = 't3' and id = ?".formatted(column);
+    assertThat(admin.jdbc().sql(update).params(value, id).update()).isOne();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void refusesANamesakeOfAnotherRoleAndNamesOtherUnreadTables(Database database) {
+    create(database);
+    assertRefusedForAnotherRole();
+  }
+
+  @Test
+  @Tag("mysql")
+  void refusesANamesakeOfAnotherRoleOnMySql() {
+    createOnMySql(MySqlServer.shared().url());
+    assertRefusedForAnotherRole();
+  }
+
+  private void assertRefusedForAnotherRole() {
+    String grantee = isPostgres() ? name : name + "@'127.0.0.1'";
+    execute(
+        "create schema %s_tenant",
+        "create table %s_tenant.person " + PERSON,
+        "create role %s_role",
+        "grant select on %s_tenant.person to %s_role",
+        "grant %s_role to " + grantee,
+        "create schema %s_other",
+        "create table %s_other.ledger " + PERSON,
+        "grant insert on %s_other.ledger to " + grantee);
+    if (isPostgres()) {
+      execute(
+          "grant usage on schema %s_tenant to %s_role",
+          "create table %s_other.person " + PERSON, "revoke all on %s_other.person from %s");
+    }
+    run(
+        application(Person.class),
+        application -> {
+          schedule(application);
+          assertRefused(application, name + "_tenant.person cannot be searched", "another role");
+
+          execute("drop table %s_tenant.person");
+          assertThat(destroy(application)).contains("cannot read", name + "_other.ledger");
+        });
+  }
+
+  @Test
+  void refusesANamesakeWithHiddenRowsAndATableWhoseSearchFails() {
+    create(Database.POSTGRESQL);
+    execute(
+        "create schema tenant",
+        "grant usage on schema tenant to %s",
+        "create table tenant.person " + PERSON,
+        "create table notes " + PERSON,
+        "alter table tenant.person enable row level security",
+        "alter table notes enable row level security",
+        "insert into notes values (1, 'text')");
+    run(
+        application(Person.class),
+        application -> {
+          schedule(application);
+          assertRefused(application, "tenant.person cannot be searched", "row-level security");
+
+          execute("drop table tenant.person", "create policy p on notes using (1 / (id - 1) = 1)");
+          assertRefused(application, "public.notes cannot be searched", "SQL state 22012");
+
+          execute("drop policy p on notes");
+          assertThat(destroy(application)).contains("public.notes");
+        });
+  }
+
+  @Test
+  void leavesOutAListedNamesake() {
+    create(Database.H2);
+    run(
+        application(Person.class)
+            .withPropertyValues("latchkey.reencryption.unsearched-tables=scratch.*"),
+        application -> {
+          application.save(new Person());
+          execute("create schema scratch", "create table scratch.person as select * from person");
+          schedule(application);
+
+          assertThat(destroy(application)).isEmpty();
+        });
+  }
+
+  @Test
+  void searchesAsEachTenantAndLeavesOutForeignTables() {
+    create(Database.POSTGRESQL);
+    execute(
+        "create table notes (tenant text, body text) partition by list (tenant)",
+        "create table other_notes partition of notes default",
+        "revoke all on other_notes from %s",
+        "alter table notes enable row level security",
+        "create policy own on notes using (tenant = current_setting('app.tenant'))",
+        "create foreign data wrapper nowhere",
+        "create server far foreign data wrapper nowhere",
+        "create foreign table far (body text) server far");
+    Tenants tenants =
+        Tenants.perTransaction(
+            () -> List.of("a", "b"),
+            (tenant, connection) -> {
+              try (PreparedStatement select =
+                  connection.prepareStatement("select set_config('app.tenant', ?, true)")) {
+                select.setString(1, tenant);
+                select.execute();
+              }
+            });
+    run(
+        application(Person.class).withBean(Tenants.class, () -> tenants),
+        application -> {
+          application.save(new Person());
+          execute("insert into notes select 'b', 'was ' || email from person");
+          schedule(application);
+          assertRefused(application, "column body of table public.notes");
+
+          execute("delete from notes");
+          assertThat(destroy(application)).isEmpty();
+        });
+  }
+
+  @Test
+  void searchesThePrimaryDatabaseAndBacksOffBeforeAnAutomaticDestruction() {
+    create(Database.H2);
+    execute("create table own_values (raw varbinary(200))");
+    run(
+        application()
+            .withPropertyValues(
+                "latchkey.keysets.customers.rotation.decrypt-for=30d",
+                "latchkey.keysets.customers.rotation.destroy-after=7d"),
+        application -> {
+          KeysetOwner keyset = application.keyset("customers");
+          schedule(application);
+          admin.jdbc().sql("insert into own_values values (?)").param(output).update();
+          pass(Duration.ZERO, application);
+          pass(Duration.ofHours(1), application);
+          assertThat(keyset.problems())
+              .filteredOn(it -> it.kind().name().equals("destruction-refused"))
+              .singleElement()
+              .satisfies(it -> assertThat(it.asText()).contains("OWN_VALUES", "cancel-destroy"));
+
+          execute("delete from own_values");
+          pass(Duration.ofMinutes(9), application);
+          assertThat(keyset.status().metadata().isErased(old)).isFalse();
+          pass(Duration.ofHours(7), application);
+          assertThat(keyset.status().metadata().isErased(old)).isTrue();
+          assertThat(keyset.problems()).isEmpty();
+        });
+  }
+
+  @Test
+  void searchesForAllKeysThatCanBeFoundAndStillProtectData() {
+    create(Database.H2);
+    execute("create table own_values (raw varbinary(200))");
+    run(
+        application()
+            .withPropertyValues(
+                "latchkey.keysets.raw.template=AES256_GCM_RAW",
+                "latchkey.keysets.tags.template=HMAC_SHA256_256BITTAG"),
+        application -> {
+          List<Long> tags =
+              List.of(
+                  application.rotate("tags"),
+                  application.rotate("tags"),
+                  application.rotate("tags"));
+          long raw = application.rotate("raw");
+          KeysetOwner keyset = application.keyset("tags");
+          keyset.perform(KeyAction.COMPROMISE, tags.get(0), false, "alice");
+          for (long key : tags.subList(0, 2)) {
+            byte[] tag = HexFormat.of().parseHex("01%08x".formatted(key) + "00".repeat(32));
+            admin.jdbc().sql("insert into own_values values (?)").param(tag).update();
+          }
+          tags.forEach(key -> keyset.perform(KeyAction.SCHEDULE_DESTROY, key, true, "alice"));
+          application.keyset("raw").perform(KeyAction.SCHEDULE_DESTROY, raw, true, "alice");
+          application.context().getBean(ApplicationTime.class).advance(Duration.ofDays(8));
+
+          Map<Long, LatchkeyException> refusals = keyset.destroy(tags, "alice");
+
+          assertThat(refusals).containsOnlyKeys(tags.get(1));
+          assertThat(application.keyset("raw").perform(KeyAction.DESTROY, raw, false, "alice"))
+              .hasValueSatisfying(it -> assertThat(it).contains("not searched for key " + raw));
+        });
+  }
+
+  /** Takes the steps as the background does, but on this thread. */
+  private static void pass(Duration time, Application application) {
+    application.context().getBean(ApplicationTime.class).advance(time);
+    application.keyset("customers").refreshKeys();
+    application.keyset("customers").takePostponedSteps();
+  }
+
+  /** Rotates, moves the declared rows, and lets the waiting time of the old key pass. */
+  private void schedule(Application application) {
+    Aead aead =
+        application.context().getBean(KeysetRegistry.class).primitive("customers", Aead.class);
+    try {
+      output = aead.encrypt(new byte[8], new byte[0]);
+    } catch (GeneralSecurityException ex) {
+      throw new AssertionError(ex);
+    }
+    old = application.rotate("customers");
+    if (application.keyset("customers").data().isReencrypted()) {
+      assertThat(application.reencrypt("customers").complete()).isTrue();
+    }
+    application.keyset("customers").perform(KeyAction.SCHEDULE_DESTROY, old, false, "alice");
+    application.context().getBean(ApplicationTime.class).advance(Duration.ofDays(8));
+  }
+
+  private void assertRefused(Application application, String... words) {
+    KeysetOwner keyset = application.keyset("customers");
+    LatchkeyException refusal =
+        refusal(() -> keyset.perform(KeyAction.DESTROY, old, true, "alice"));
+
+    assertThat(words).allSatisfy(it -> assertThat(refusal.getMessage()).containsIgnoringCase(it));
+    assertThat(refusal.action()).contains("unsearched-tables", "cancel-destroy");
+    assertThat(keyset.status().metadata().find(old).orElseThrow().destruction()).isNull();
+  }
+
+  /** Returns what the result says about the search. */
+  private String destroy(Application application) {
+    KeysetOwner keyset = application.keyset("customers");
+    String risk = keyset.perform(KeyAction.DESTROY, old, false, "alice").orElse("");
+    assertThat(keyset.status().metadata().isErased(old)).isTrue();
+    return risk;
+  }
+
+  private ApplicationContextRunner application(Class<?>... entities) {
+    return Entities.with(entities)
+        .withPropertyValues(
+            "latchkey.refresh.interval=1h",
+            "latchkey.rotation.recent-use=0s",
+            "spring.datasource.url=" + admin.url(),
+            "spring.datasource.username=" + login,
+            "spring.datasource.password=" + (isPostgres() ? "secret" : ""),
+            "spring.datasource.hikari.minimum-idle=1",
+            "spring.jpa.hibernate.ddl-auto=none");
+  }
+
+  /** Creates a database with a login that has no access to those of other tests. */
+  private void create(Database database) {
+    if (database == Database.MARIADB) {
+      createOnMySql(MariaDbServer.shared().url());
+      return;
+    }
+    if (database == Database.H2) {
+      admin = database.create();
+      login = admin.user();
+    } else {
+      PostgresServer server = PostgresServer.shared();
+      server.execute("create database " + name);
+      admin =
+          new Schema(
+              "jdbc:postgresql://127.0.0.1:%s/%s".formatted(server.port(), name), "postgres");
+      execute(
+          "create user %s noinherit password 'secret'",
+          "alter default privileges grant all on tables to %s");
+    }
+    execute("create table person " + PERSON);
+  }
+
+  private void createOnMySql(String url) {
+    new Schema(url, "root").execute("create database " + name);
+    admin = new Schema(url.replace("/shop", "/" + name), "root");
+    execute(
+        "create user %s@'127.0.0.1'",
+        "grant all on %s.* to %s@'127.0.0.1'", "create table person " + PERSON);
+  }
+
+  private void execute(String... statements) {
+    for (String each : statements) {
+      admin.execute(each.replace("%s", name));
+    }
+  }
+
+  private boolean isPostgres() {
+    return admin.url().startsWith("jdbc:postgresql");
+  }
+
+  private boolean isH2() {
+    return admin.url().startsWith("jdbc:h2");
+  }
+}
