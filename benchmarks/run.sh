@@ -6,6 +6,7 @@
 #   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh database-work [rows...]
 #   benchmarks/run.sh entities [rounds]
+#   benchmarks/run.sh erasure [rows [times]]
 #   benchmarks/run.sh growth [rounds [cases...]]
 #   benchmarks/run.sh handshakes [rounds]
 #   benchmarks/run.sh idle-work [rows...]
@@ -45,6 +46,7 @@ case $what in
   entities)
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.entities.Reading ;;
+  erasure) main=dev.latchkey.benchmarks.Erasure ;;
   growth)
     module=benchmarks/growth
     # It measures the time of the process, to which the optimizing compiler would add for minutes.

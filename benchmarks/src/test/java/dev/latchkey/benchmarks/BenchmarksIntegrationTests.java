@@ -61,6 +61,12 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // measures for seconds
+  void measuresTheSearchBeforeAnErasure() throws Exception {
+    assertThat(output(Erasure::main, "20000 1")).contains("20,000 rows: count(*)");
+  }
+
+  @Test
   @Tag("thorough") // starts every measured application twice, which takes a minute
   void measuresStartup() throws Exception {
     String table = output(StartUp::main, "1 1 0");

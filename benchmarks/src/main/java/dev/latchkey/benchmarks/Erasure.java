@@ -1,0 +1,109 @@
+package dev.latchkey.benchmarks;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.key.rotation.internal.data.KeySearch;
+import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Searches a table in PostgreSQL for a key that no row has, as before the erasure of that key, and
+ * counts its rows with {@code select count(*)}, in turns.
+ */
+public final class Erasure {
+
+  private static final KeySearch.DueKey ABSENT =
+      new KeySearch.DueKey("orders", 0x4c26_0c5fL, "014c260c5f");
+  private static final KeySearch.DueKey PRESENT =
+      new KeySearch.DueKey("orders", 0x306d_aa0bL, "01306daa0b");
+
+  private Erasure() {}
+
+  /** Runs with the arguments {@code rows} (default: ten million) and {@code times} (default: 3). */
+  public static void main(String[] args) throws Exception {
+    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
+    int rows = args.length > 0 ? Integer.parseInt(args[0]) : 10_000_000;
+    int times = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+    try (EmbeddedPostgres postgres =
+            EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start();
+        HikariDataSource pool = new HikariDataSource();
+        AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+      pool.setJdbcUrl(postgres.getJdbcUrl("postgres", "postgres"));
+      execute(pool, filling(rows));
+      execute(pool, "alter table customer add primary key (id)");
+      execute(pool, "vacuum analyze customer");
+      Map<String, Object> properties =
+          Map.of("latchkey.store.type", "memory", "latchkey.keysets.orders.template", "AES256_GCM");
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("benchmark", properties));
+      context.registerBean(DataSource.class, () -> pool);
+      context.register(KeysetAutoConfiguration.class, ReencryptionAutoConfiguration.class);
+      context.refresh();
+      measure(context.getBean(KeySearch.class), pool, rows, times);
+    }
+  }
+
+  /** Each row has a name, and a text like a ciphertext of 53 bytes. */
+  private static String filling(int rows) {
+    return """
+      create unlogged table customer as select n::bigint as id, 'Customer ' || n as name,
+        'lk:' || encode(decode('%s', 'hex') || sha384(int8send(n)), 'base64') as iban
+      from generate_series(1, %s) n
+      """
+        .formatted(PRESENT.prefix(), rows);
+  }
+
+  private static void measure(KeySearch search, DataSource pool, int rows, int times)
+      throws SQLException {
+    if (!String.valueOf(search.find(List.of(PRESENT), _ -> {})).contains("column iban")) {
+      throw new IllegalStateException("The search has missed the key of the rows");
+    }
+    double[] counting = new double[times];
+    double[] searching = new double[times];
+    for (int i = 0; i < times; i++) {
+      long start = System.nanoTime();
+      execute(pool, "select count(*) from customer");
+      long middle = System.nanoTime();
+      KeySearch.Result result = search.find(List.of(ABSENT), _ -> {});
+      searching[i] = (System.nanoTime() - middle) / 1e9;
+      counting[i] = (middle - start) / 1e9;
+      if (!result.refusals().isEmpty()) {
+        throw new IllegalStateException(result.toString());
+      }
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "%,d rows: count(*) %.2f s, search %.2f s, relative time %.1f%n",
+        rows,
+        median(counting),
+        median(searching),
+        median(searching) / median(counting));
+  }
+
+  private static double median(double[] values) {
+    return Arrays.stream(values).sorted().skip(values.length / 2).findFirst().orElseThrow();
+  }
+
+  private static void execute(DataSource pool, String sql) throws SQLException {
+    try (Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
