@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a column for some values of a kind, without decrypting them. Of a table that is too
@@ -30,10 +31,13 @@ public record ColumnSample(String table, String name, List<String> id, StoredFor
   /** The timeout of the query. Finding that no row matches reads the whole table. */
   private static final int TIMEOUT_SECONDS = 10;
 
+  /** The beginnings of some values, and the timeout that limited them to the table's ends. */
+  private record Heads(List<byte[]> values, @Nullable SQLException timeout) {}
+
   /** Returns the keys that some ciphertexts name. */
   public Set<Long> keys(Route route) throws SQLException {
     Set<Long> keys = new HashSet<>();
-    for (byte[] each : heads(this::ciphertexts, route)) {
+    for (byte[] each : heads(this::ciphertexts, route).values()) {
       keys.add(StoredForm.of(each, StoredForm.TEXT).keyId(each)); // bytes may have been given text
     }
     keys.remove(KeyIds.NONE);
@@ -43,7 +47,7 @@ public record ColumnSample(String table, String name, List<String> id, StoredFor
   /** Returns the keys that some blind indexes name. */
   Set<Long> keysOfIndexes(Route route) throws SQLException {
     Set<Long> keys = new HashSet<>();
-    for (byte[] each : heads(_ -> Filter.ALL, route)) {
+    for (byte[] each : heads(_ -> Filter.ALL, route).values()) {
       if (each.length == StoredForm.INDEX_SIZE) { // the application's own hash has any first byte
         keys.add(KeyIds.ofPrefix(each));
       }
@@ -52,9 +56,18 @@ public record ColumnSample(String table, String name, List<String> id, StoredFor
     return keys;
   }
 
-  /** Returns whether it finds a value that is not a ciphertext of Latchkey. */
+  /**
+   * Returns whether the column has a value that is not a ciphertext of Latchkey.
+   *
+   * @throws SQLException also if the table is too large to search, and its ends have no such value
+   */
   public boolean hasOtherValues(Route route) throws SQLException {
-    return !heads(this::otherValues, route).stream().allMatch(form::isCiphertext);
+    Heads heads = heads(this::otherValues, route);
+    boolean found = !heads.values().stream().allMatch(form::isCiphertext);
+    if (!found && heads.timeout() != null) {
+      throw heads.timeout();
+    }
+    return found;
   }
 
   private Filter ciphertexts(Syntax syntax) {
@@ -71,17 +84,21 @@ public record ColumnSample(String table, String name, List<String> id, StoredFor
   }
 
   /** Selects only as much of a value as shows its key, since values can be large. */
-  private List<byte[]> heads(Function<Syntax, Filter> kind, Route route) throws SQLException {
+  private Heads heads(Function<Syntax, Filter> kind, Route route) throws SQLException {
     Syntax syntax = route.read(Dialects::of);
     String head = "substring(%s, 1, %s)".formatted(name, StoredForm.LEAST_OVERHEAD);
     String all = "select %s from %s".formatted(syntax.comparesBytes() ? head : name, table);
     try {
-      return read("%s where %s is not null".formatted(all, name), kind.apply(syntax), route);
+      return new Heads(read("%s where %s is not null".formatted(all, name), kind.apply(syntax), route), null);
     } catch (SQLException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;
       }
+      return new Heads(ends(all, syntax, route), ex);
     }
+  }
+
+  private List<byte[]> ends(String all, Syntax syntax, Route route) throws SQLException {
     List<byte[]> values = read(all, Filter.ALL, route);
     if (!id.isEmpty()) {
       String last = "%s order by %s desc %s".formatted(all, id.getFirst(), syntax.limit(SAMPLED));
