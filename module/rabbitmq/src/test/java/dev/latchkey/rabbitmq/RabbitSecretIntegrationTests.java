@@ -65,6 +65,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -231,6 +232,19 @@ final class RabbitSecretIntegrationTests {
     application(properties, Vault.class, Shop.class).close();
     properties.add("latchkey.rabbitmq.accept-queue-gaps=true");
     application(properties, Vault.class, News.class).close();
+  }
+
+  @Test
+  void refusesAnAnonymousQueueThatIsNotABeanWithLeasedUsers() {
+    List<String> properties = new ArrayList<>(leased(Duration.ofHours(1)));
+
+    assertThatThrownBy(() -> application(properties, Vault.class, Bus.class))
+        .hasMessageContaining("latchkey.rabbitmq.secret=broker leases its users")
+        .hasMessageContaining("bus.anonymous")
+        .hasMessageNotContaining("bus.group");
+
+    properties.add("latchkey.rabbitmq.accept-queue-gaps=true");
+    application(properties, Vault.class, Bus.class).close();
   }
 
   @Test
@@ -687,24 +701,33 @@ final class RabbitSecretIntegrationTests {
     }
   }
 
-  /** Like Spring Cloud Stream's binder, has queues and a listener that are not beans. */
-  static final class Bus implements AutoCloseable {
+  /** Like Spring Cloud Stream's binder, starts late, with queues and a listener of its own. */
+  static final class Bus implements SmartLifecycle {
 
     private final SimpleMessageListenerContainer listener;
 
     Bus(ConnectionFactory connections) {
+      listener = new SimpleMessageListenerContainer(connections);
+    }
+
+    @Override
+    public void start() {
       Queue anonymous = new Queue("bus.anonymous." + UUID.randomUUID(), false, true, true);
       Queue group = new Queue("bus.group");
-      new RabbitAdmin(connections).declareQueues(anonymous, group);
-      listener = new SimpleMessageListenerContainer(connections);
+      new RabbitAdmin(listener.getConnectionFactory()).declareQueues(anonymous, group);
       listener.setQueues(anonymous, group);
       listener.setMessageListener(_ -> {});
       listener.start();
     }
 
     @Override
-    public void close() {
+    public void stop() {
       listener.stop();
+    }
+
+    @Override
+    public boolean isRunning() {
+      return listener.isRunning();
     }
   }
 
