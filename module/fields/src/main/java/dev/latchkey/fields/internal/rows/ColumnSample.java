@@ -89,7 +89,8 @@ public record ColumnSample(String table, String name, List<String> id, StoredFor
     String head = "substring(%s, 1, %s)".formatted(name, StoredForm.LEAST_OVERHEAD);
     String all = "select %s from %s".formatted(syntax.comparesBytes() ? head : name, table);
     try {
-      return new Heads(read("%s where %s is not null".formatted(all, name), kind.apply(syntax), route), null);
+      return new Heads(
+          read("%s where %s is not null".formatted(all, name), kind.apply(syntax), route), null);
     } catch (SQLException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;
