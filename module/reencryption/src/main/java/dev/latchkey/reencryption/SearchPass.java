@@ -83,7 +83,9 @@ final class SearchPass {
     for (Route route : routes) {
       visits.addAll(visitsOf(route));
     }
-    visits.sort(Comparator.comparing(it -> !refusing.contains(it.table)));
+    visits.sort(
+        Comparator.comparing((Visit it) -> !refusing.contains(it.table))
+            .thenComparing(it -> it.route.tenant() == null)); // a policy may fail without a tenant
     Set<Table> begun = new HashSet<>();
     Map<Table, Integer> last = new HashMap<>();
     for (int i = 0; i < visits.size(); i++) {

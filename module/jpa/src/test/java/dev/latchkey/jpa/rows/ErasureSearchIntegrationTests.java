@@ -12,9 +12,15 @@ import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.jpa.Entities;
+import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.KeySearch;
+import dev.latchkey.key.rotation.internal.data.KeySearch.DueKey;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
@@ -30,11 +36,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 /** No key is erased while a table of the application's database has its outputs. */
 class ErasureSearchIntegrationTests {
@@ -163,6 +173,97 @@ class ErasureSearchIntegrationTests {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB", "H2"})
+  void searchesTablesOfAnyShape(Database database) {
+    create(database);
+    assertSearchesEachShape();
+  }
+
+  @Test
+  @Tag("mysql")
+  void searchesTablesOfAnyShapeOnMySql() {
+    createOnMySql(MySqlServer.shared().url());
+    assertSearchesEachShape();
+  }
+
+  /**
+   * A table with one row.
+   *
+   * @param row with {@code @} in the place of an output in hexadecimal
+   */
+  private record Shape(String table, String columns, String row) {}
+
+  private List<Shape> shapes() {
+    Stream<Shape> common =
+        Stream.of(
+            new Shape("`order`", "`key` varchar(40) primary key, `value` text", "'a', '@'"),
+            new Shape("`Old-Data 2.0`", "`Row ID` int primary key, `Why? 5%` text", "1, '@'"),
+            new Shape("`größe`", "`Id` int primary key, `straße` char(200)", "1, '@'"),
+            new Shape("c", "a varchar(200) primary key", "'@'"),
+            new Shape("f", "id int unique, a text", "null, '@'"),
+            new Shape("h", "d date, id int, a text, primary key (d, id)", "'2020-01-02', 1, '@'"),
+            new Shape("i", "id boolean primary key, a text", "true, '@'"));
+    Stream<Shape> ofPostgres =
+        Stream.of(
+            new Shape("k", "id uuid primary key, a text[]", "gen_random_uuid(), array['x', '@']"),
+            new Shape("n", "id timestamptz primary key, a bytea[]", "now(), array['\\x@'::bytea]"),
+            new Shape("q", "id bytea primary key, a sealed", "'x', '\\x@'"),
+            new Shape("u", "id inet primary key, a person", "'127.0.0.1', row(1, '@')"),
+            new Shape(
+                "v",
+                "p point, r int4range, m money, o oid, b varbit, j json, a text",
+                "'1,1', '[1,2)', 1, 1, b'1', '{}', '@'"));
+    Stream<Shape> ofMySql =
+        Stream.of(
+            new Shape("t", "id binary(16) primary key, a longblob", "'x', x'@'"),
+            new Shape("t", "id enum('b', 'a') primary key, a tinyblob", "'a', x'@'"),
+            new Shape("t", "a text character set utf16, b text character set latin1", "'@', 'é'"),
+            new Shape("t", "a text, primary key (a(9))", "'@'"),
+            new Shape("t", "p point, g polygon, a text", "point(1, 1), null, '@'"),
+            new Shape("t", "y year, b bit(9), s set('a'), a text", "2020, 1, 'a', '@'"));
+    Stream<Shape> ofH2 =
+        Stream.of(
+            new Shape("t", "id uuid primary key, a blob", "random_uuid(), x'@'"),
+            new Shape("t", "e enum('a'), b int array, a clob", "'a', array[1], '@'"));
+    return Stream.concat(common, isPostgres() ? ofPostgres : isH2() ? ofH2 : ofMySql).toList();
+  }
+
+  private void assertSearchesEachShape() {
+    if (isPostgres()) {
+      admin.execute("create domain sealed as bytea");
+    }
+    String quote = isPostgres() || isH2() ? "\"" : "`";
+    DueKey key = new DueKey("customers", 0x12345678, "0112345678");
+    run(
+        application(Person.class),
+        application -> {
+          KeySearch search = application.context().getBean(KeySearch.class);
+          SoftAssertions each = new SoftAssertions();
+          for (Shape shape : shapes()) {
+            String table = shape.table.replace("`", quote);
+            String row = shape.row.replace("@", key.prefix() + "ab".repeat(28));
+            each.assertThatCode(
+                    () -> {
+                      admin.execute(
+                          "create table %s (%s)"
+                              .formatted(table, shape.columns.replace("`", quote)),
+                          "insert into %s values (%s)".formatted(table, row));
+                      // PostgreSQL's driver changes the format of results at the sixth execution
+                      for (int i = isPostgres() ? 7 : 1; i > 0; i--) {
+                        assertThat(search.find(List.of(key), _ -> {}).refusals().values())
+                            .singleElement()
+                            .satisfies(it -> assertThat(it.reason()).contains("has values"));
+                      }
+                    })
+                .as(shape.toString())
+                .doesNotThrowAnyException();
+            admin.execute("drop table if exists " + table);
+          }
+          each.assertAll();
+        });
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void refusesANamesakeOfAnotherRoleAndNamesOtherUnreadTables(Database database) {
     create(database);
@@ -255,26 +356,52 @@ class ErasureSearchIntegrationTests {
         "create foreign data wrapper nowhere",
         "create server far foreign data wrapper nowhere",
         "create foreign table far (body text) server far");
-    Tenants tenants =
-        Tenants.perTransaction(
-            () -> List.of("a", "b"),
-            (tenant, connection) -> {
-              try (PreparedStatement select =
-                  connection.prepareStatement("select set_config('app.tenant', ?, true)")) {
-                select.setString(1, tenant);
-                select.execute();
-              }
-            });
     run(
-        application(Person.class).withBean(Tenants.class, () -> tenants),
+        application(Person.class).withBean(Tenants.class, this::tenants),
         application -> {
           application.save(new Person());
-          execute("insert into notes select 'b', 'was ' || email from person");
+          execute("insert into notes select '2', 'was ' || email from person");
           schedule(application);
           assertRefused(application, "column body of table public.notes");
 
           execute("delete from notes");
           assertThat(destroy(application)).isEmpty();
+        });
+  }
+
+  @Test
+  void needsNoRouteWithoutATenantToATableOfTenants() {
+    create(Database.POSTGRESQL);
+    execute(
+        "create table notes (id bigint primary key, tenant int, body bytea)",
+        "insert into notes values (1, 1, null)",
+        "alter table notes enable row level security",
+        "create policy own on notes using (tenant = current_setting('app.tenant')::int)");
+    run(
+        application(Person.class),
+        application -> {
+          ApplicationContext beans = application.context();
+          JdbcColumn<Long> body =
+              JdbcColumn.of(beans.getBean(DataSource.class), "notes", "id", Long.class, "body");
+          Reencryptor keys = beans.getBean(KeysetRegistry.class).reencryptor("customers");
+          beans
+              .getBean(ReencryptionRegistry.class)
+              .register(Reencryption.of(keys, body.withTenants(tenants())));
+          schedule(application);
+
+          assertThat(destroy(application)).isEmpty();
+        });
+  }
+
+  private Tenants tenants() {
+    return Tenants.perTransaction(
+        () -> List.of("1", "2"),
+        (tenant, connection) -> {
+          try (PreparedStatement select =
+              connection.prepareStatement("select set_config('app.tenant', ?, true)")) {
+            select.setString(1, tenant);
+            select.execute();
+          }
         });
   }
 

@@ -143,7 +143,7 @@ public record TableSearch(
     String query =
         "select %s from %s where (%s)%s"
             .formatted(
-                columns.stream().map(Content::sql).collect(joining(", ")),
+                columns.stream().map(tables::valueOf).collect(joining(", ")),
                 rows.sql().table(),
                 readsAll ? "1 = 1" : candidates,
                 range.appended());

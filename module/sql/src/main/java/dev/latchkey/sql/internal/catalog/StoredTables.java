@@ -142,6 +142,11 @@ public class StoredTables {
     return !dialect.mayRead(nameOf(table), List.of("*"));
   }
 
+  /** Returns the expression that yields a column's text or bytes. */
+  public String valueOf(Content column) {
+    return column.sql();
+  }
+
   /**
    * Returns a condition for the values that match a pattern, or that begin with some bytes; null if
    * all values have to be read.

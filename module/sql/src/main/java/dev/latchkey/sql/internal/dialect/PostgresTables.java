@@ -78,6 +78,12 @@ final class PostgresTables extends StoredTables {
     return false;
   }
 
+  /** The driver's own text depends on the format in which it has received a value. */
+  @Override
+  public String valueOf(Content column) {
+    return column.isBinary() ? column.sql() : "cast(%s as text)".formatted(column.sql());
+  }
+
   @Override
   public String mayMatch(Content column, List<String> patterns, List<String> prefixes) {
     String any = patterns.stream().collect(joining(",", "like any ('{", "}')"));
@@ -88,6 +94,6 @@ final class PostgresTables extends StoredTables {
                 any,
                 prefixes.getFirst().length() / 2,
                 prefixes.stream().map("decode('%s', 'hex')"::formatted).collect(joining(", ")))
-        : "cast(%s as text) collate \"C\" %s".formatted(column.sql(), any);
+        : "%s collate \"C\" %s".formatted(valueOf(column), any);
   }
 }
