@@ -40,10 +40,10 @@ public final class ProcessPurpose {
             it -> environment.getPropertySources().addLast(new MapPropertySource(it, Map.of())));
   }
 
-  /** Returns whether the process needs the rows of a keyset, whose tables then have to fit. */
-  public static boolean needsRowsOf(String keyset, ConfigurableEnvironment environment) {
+  /** Returns whether the process needs the rows of any of these keysets. */
+  public static boolean needsRowsOf(List<String> keysets, ConfigurableEnvironment environment) {
     return !environment.getPropertySources().contains(ROWS)
-        || environment.getPropertySources().contains(ROWS + keyset);
+        || keysets.stream().map(ROWS::concat).anyMatch(environment.getPropertySources()::contains);
   }
 
   /** Adds an empty property source. Only its name counts, since libraries wrap property sources. */

@@ -27,6 +27,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Tag;
@@ -180,6 +181,31 @@ class MisreadColumnsIntegrationTests {
                             ProcessPurpose.add(
                                 ProcessPurpose.Trait.REWRITES_ROWS, it.getEnvironment()))))
         .hasMessageContaining("has no @Encrypted");
+  }
+
+  @Test
+  void refusesOnlyTheRunOfTheKeysetWhoseColumnIsMisread() {
+    Schema schema = cards(Database.H2.create()).execute("insert into card values (1, 'old:1114')");
+    run(inMode("accept", schema, Converted.class), it -> it.save(new Converted()));
+    Map<String, ApplicationContextRunner> releases =
+        Map.of(
+            "has no @Encrypted", version(schema, Plain.class),
+            "has lost its former converter", inMode("accept", schema, Bound.class));
+
+    releases.forEach(
+        (reason, release) -> {
+          run(asRunOf("index", release), _ -> {});
+          assertThat(refusal(asRunOf("customers", release))).hasMessageContaining(reason);
+        });
+  }
+
+  private static ApplicationContextRunner asRunOf(String keyset, ApplicationContextRunner version) {
+    return asAction(version)
+        .withInitializer(
+            it -> {
+              ProcessPurpose.add(ProcessPurpose.Trait.REWRITES_ROWS, it.getEnvironment());
+              ProcessPurpose.limitRows(List.of(keyset), it.getEnvironment());
+            });
   }
 
   @Entity(name = "scan")

@@ -26,6 +26,11 @@ public record KeySample(AttributeColumn column, String name, List<String> keyset
         : Stream.of(values, new KeySample(column, index.name(), List.of(index.index().keyset())));
   }
 
+  /** Returns the keysets of an attribute's values and of its index. */
+  public static List<String> keysetsOf(AttributeColumn column) {
+    return of(column).flatMap(each -> each.keysets.stream()).toList();
+  }
+
   public KeysetRegistry registry() {
     return column.declared().keysets().get(0).registry();
   }

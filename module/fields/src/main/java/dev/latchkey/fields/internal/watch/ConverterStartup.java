@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.value.FormerCipher;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.property.internal.ProcessPurpose.Trait;
@@ -65,7 +66,7 @@ final class ConverterStartup {
                   .formatted(converter, column.declared().attribute(), reason(ex)),
               "Supply the key and the settings that the converter needs. If no row needs the converter, remove %s, or whatever else sets this mode."
                   .formatted(RowProblems.modeProperty(column.declared().cipher())));
-      StartupChecks.failIfWriting(failure, environment);
+      StartupChecks.failIfWriting(failure, KeySample.keysetsOf(column), environment);
       return false;
     }
   }

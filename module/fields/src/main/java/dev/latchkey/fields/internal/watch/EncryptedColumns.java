@@ -89,10 +89,8 @@ public final class EncryptedColumns {
 
   /** An action is not refused for the tables of other keysets, since its jar may be newer. */
   private boolean isNeeded(AttributeColumn column) {
-    ConfigurableEnvironment environment = beans.getBean(ConfigurableEnvironment.class);
-    return KeySample.of(column)
-        .flatMap(each -> each.keysets().stream())
-        .anyMatch(keyset -> ProcessPurpose.needsRowsOf(keyset, environment));
+    return ProcessPurpose.needsRowsOf(
+        KeySample.keysetsOf(column), beans.getBean(ConfigurableEnvironment.class));
   }
 
   /** Returns the jobs of the columns so far. Later columns hand in their jobs themselves. */

@@ -5,6 +5,7 @@ import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.mapping.PlainColumn;
 import dev.latchkey.fields.internal.rows.ColumnSample;
+import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.ColumnKeys;
 import dev.latchkey.fields.internal.value.StoredForm;
@@ -79,7 +80,7 @@ final class MisreadColumns {
           if (names.data().keySet().stream().anyMatch(each -> isNameOf(bare, each))
               && !isEncryptedByCode(bare, keyset.name())
               && finds(route -> hasRowsOf(keyset, column, route), column, database).orElse(false)) {
-            refuse(withoutAnnotation(column, keyset.name()));
+            refuse(withoutAnnotation(column, keyset.name()), List.of(keyset.name()));
           }
         });
   }
@@ -107,7 +108,9 @@ final class MisreadColumns {
                 .ifPresent(
                     remain -> {
                       if (remain) {
-                        refuse(withoutConverter(column, keyset.name(), converter));
+                        refuse(
+                            withoutConverter(column, keyset.name(), converter),
+                            KeySample.keysetsOf(column));
                       } else {
                         keyset.data().noteConverter(name, /* isNeeded= */ false);
                       }
@@ -176,8 +179,8 @@ final class MisreadColumns {
     return Optional.empty();
   }
 
-  private void refuse(LatchkeyException refusal) {
-    StartupChecks.failIfWriting(refusal, beans.getBean(ConfigurableEnvironment.class));
+  private void refuse(LatchkeyException refusal, List<String> keysets) {
+    StartupChecks.failIfWriting(refusal, keysets, beans.getBean(ConfigurableEnvironment.class));
   }
 
   private static LatchkeyException withoutAnnotation(PlainColumn column, String keyset) {

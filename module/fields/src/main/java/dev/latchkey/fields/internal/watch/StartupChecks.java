@@ -163,10 +163,12 @@ public final class StartupChecks {
         (column, connection) -> RowSample.check(column, Pass.RANGE, hasTenants, connection));
   }
 
-  /** Throws a refusal, or only logs it in an action that writes no row, such as a backup. */
-  static void failIfWriting(LatchkeyException refusal, ConfigurableEnvironment environment) {
+  /** Throws a refusal, or only logs it in an action that writes no row of these keysets. */
+  static void failIfWriting(
+      LatchkeyException refusal, List<String> keysets, ConfigurableEnvironment environment) {
     if (ProcessPurpose.in(environment) == Purpose.SERVICE
-        || ProcessPurpose.has(ProcessPurpose.Trait.REWRITES_ROWS, environment)) {
+        || (ProcessPurpose.has(ProcessPurpose.Trait.REWRITES_ROWS, environment)
+            && ProcessPurpose.needsRowsOf(keysets, environment))) {
       throw refusal;
     }
     logger.warn("{}. {}", refusal.getMessage(), refusal.action());
