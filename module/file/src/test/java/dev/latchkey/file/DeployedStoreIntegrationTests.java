@@ -26,6 +26,7 @@ import org.springframework.util.FileSystemUtils;
 class DeployedStoreIntegrationTests {
 
   private static final String FILE = "--latchkey.store.type=file";
+  private static final String ANYWHERE = "--latchkey.store.create-keys-at=anywhere";
   private static final String STATUS = "--latchkey.action=status";
 
   @TempDir Path root;
@@ -37,7 +38,7 @@ class DeployedStoreIntegrationTests {
   void savesTheKeysOfADynoAsItsLogSays() throws Exception {
     createStore();
 
-    String log = deploy("DYNO", 0, FILE);
+    String log = deploy("DYNO", 0, FILE, ANYWHERE);
     assertThat(log).containsOnlyOnce("DO NOT RESTART");
     List<Path> files =
         Pattern.compile("heroku ps:copy (\\S+) --dyno web.1")
@@ -72,7 +73,7 @@ class DeployedStoreIntegrationTests {
 
   @Test
   void createsNoStoreOnCloudRun() throws Exception {
-    assertThat(deploy("K_SERVICE", 1, FILE, "--latchkey.store.create-keys-at=anywhere"))
+    assertThat(deploy("K_SERVICE", 1, FILE, ANYWHERE))
         .contains("this platform (Cloud Run) discards");
 
     assertThat(root.resolve("shop/.latchkey")).doesNotExist();
@@ -145,7 +146,7 @@ class DeployedStoreIntegrationTests {
   @Tag("thorough")
   void failsTheStatusOnFlyButNotInADrill() throws Exception {
     createStore();
-    assertThat(deploy("FLY_MACHINE_ID", 0, "--latchkey.store.file.directory=.latchkey"))
+    assertThat(deploy("FLY_MACHINE_ID", 0, "--latchkey.store.file.directory=.latchkey", ANYWHERE))
         .contains("DO NOT RESTART");
 
     assertThat(deploy("FLY_MACHINE_ID", 4, FILE, STATUS)).contains("fly ssh sftp get");

@@ -305,7 +305,7 @@ class RotationPageTests {
 
     assertThat(page(Descriptors.hiding(example(), hidden)))
         .contains(
-            "Hidden references (1)", "<h3>KEY</h3>", "differs", "&lt;img&gt; hides dir@a#b", "Ask");
+            "Hidden references (1)", "<h3>KEY</h3>", "differs", "&lt;img&gt; competes with dir@a#b", "Ask");
   }
 
   @Test
