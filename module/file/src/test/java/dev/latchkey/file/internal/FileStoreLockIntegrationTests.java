@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.File;
 import java.io.IOException;
@@ -58,11 +59,15 @@ class FileStoreLockIntegrationTests {
     MockEnvironment environment =
         new MockEnvironment()
             .withProperty("latchkey.store.file.directory", fixture.directory().toString());
+    MockEnvironment ofDeveloper =
+        new MockEnvironment()
+            .withProperty("latchkey.store.file.directory", fixture.directory().toString());
+    ProcessKind.DEVELOPMENT.assumeIn(ofDeveloper);
     Process other =
         JavaProcess.of(StoreProgram.class.getName(), "hold", fixture.root().toString()).start();
     try {
       assertThat(other.inputReader().readLine()).isEqualTo("open");
-      assertThat(adviceFor(environment)).contains("Stop that process").doesNotContain("memory");
+      assertThat(adviceFor(ofDeveloper)).contains("Stop that process").doesNotContain("memory");
 
       environment.getPropertySources().addLast(new MapPropertySource(StoreContext.TEST, Map.of()));
 
