@@ -259,7 +259,7 @@ class R2dbcSecretTests {
                 ConnectionFactoryOptionsBuilderCustomizer.class,
                 () -> options -> options.option(ConnectionFactoryOptions.PASSWORD, CANARY)),
         "also has a password of its own",
-        "Remove the password");
+        "remove the password from the code");
   }
 
   @Test
