@@ -276,7 +276,6 @@ final class ReencryptionWork implements Runnable {
             : List.of();
     List<Member<I>> later = members.stream().skip(1).toList();
     holds.leftIn(part, shared.inTableOf(part)).ifPresent(run::leave);
-    later.forEach(it -> holds.leftIn(it.part, shared.inTableOf(part)).ifPresent(it.run::leave));
     // a trigger may change rows that the pass has left behind, so a second pass checks them
     Predicate<Member<I>> isLast =
         it -> after == null && (List.of().equals(triggers) || writtenEarlier.containsKey(it.part));

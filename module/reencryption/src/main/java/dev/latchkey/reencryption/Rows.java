@@ -11,6 +11,7 @@ import dev.latchkey.reencryption.internal.jdbc.Pages;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
 import dev.latchkey.reencryption.internal.jdbc.TableCounter;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,12 @@ interface Rows<I> {
    */
   Optional<LatchkeyException> hidden(String verb);
 
-  Iterator<StoredRow<I>> after(@Nullable I position, int batch);
+  default Iterator<StoredRow<I>> after(@Nullable I position, int batch) {
+    return after(position, batch, Filter.ALL);
+  }
+
+  /** Reads the rows that meet a condition, which applies only to the rows of a column. */
+  Iterator<StoredRow<I>> after(@Nullable I position, int batch, Filter filter);
 
   /** Reads all rows without their associated data. */
   Iterator<StoredRow<I>> toCount(int batch);
@@ -119,8 +125,8 @@ interface Rows<I> {
     }
 
     @Override
-    public Iterator<StoredRow<I>> after(@Nullable I position, int batch) {
-      return new Pages<>(column, position, batch, associatedData);
+    public Iterator<StoredRow<I>> after(@Nullable I position, int batch, Filter filter) {
+      return new Pages<>(column, position, batch, associatedData, filter);
     }
 
     @Override
@@ -213,7 +219,7 @@ interface Rows<I> {
     }
 
     @Override
-    public Iterator<StoredRow<I>> after(@Nullable I position, int batch) {
+    public Iterator<StoredRow<I>> after(@Nullable I position, int batch, Filter filter) {
       Iterator<Ciphertext<I>> all = ciphertexts.after(position, batch);
       return new Iterator<>() {
         @Override

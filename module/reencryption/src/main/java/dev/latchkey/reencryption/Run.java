@@ -6,6 +6,7 @@ import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.RoutedReencryptor.Opened;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +19,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ final class Run<I> {
   private final boolean isWhole;
   private final long startedAt = System.nanoTime();
   private @Nullable LatchkeyException hidden;
-  private Predicate<StoredRow<?>> isLeft = _ -> false;
+  private Filter admitted = Filter.ALL;
   private @Nullable I position;
   private @Nullable I taken;
   private long read;
@@ -67,8 +67,13 @@ final class Run<I> {
 
   /** Makes this run pass over some rows, as if they were hidden. */
   void leave(RunHolds.Left left) {
-    isLeft = left.rows();
+    admitted = left.admitted();
     hidden = hidden == null ? left.reason() : hidden;
+  }
+
+  /** Returns the condition for the rows that this run reads. */
+  Filter admitted() {
+    return admitted;
   }
 
   /**
@@ -133,7 +138,7 @@ final class Run<I> {
 
   /** Goes through the visible rows, until they end or the thread is interrupted. */
   Progress<I> toEnd(int batch, Consumer<Progress<I>> listener) {
-    Iterator<StoredRow<I>> all = rows.after(position, batch);
+    Iterator<StoredRow<I>> all = rows.after(position, batch, admitted);
     while (!Thread.currentThread().isInterrupted()) {
       if (!hasNext(all)) {
         return end(true);
@@ -181,10 +186,7 @@ final class Run<I> {
   }
 
   private Opened open(StoredRow<I> row) {
-    if (isLeft.test(row)
-        || row.isObsolete()
-        || row.failure() != null
-        || !reencryptor.needsReencryption(row.bytes())) {
+    if (row.isObsolete() || row.failure() != null || !reencryptor.needsReencryption(row.bytes())) {
       return row::bytes;
     }
     try {
@@ -213,9 +215,6 @@ final class Run<I> {
       taken = row.id();
       try {
         byte[] bytes = opened.next().replacement();
-        if (isLeft.test(row)) {
-          continue;
-        }
         if (row.isObsolete()) {
           if (row.stored() != null) {
             changes.add(new Change<>(row, null));

@@ -1,7 +1,7 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  */
 interface RunHolds<P> {
 
-  /** The rows that a pass leaves as they are, and why the run is then not complete. */
-  record Left(Predicate<StoredRow<?>> rows, LatchkeyException reason) {}
+  /** The only rows that a pass may update, and why the run is then not complete. */
+  record Left(Filter admitted, LatchkeyException reason) {}
 
   /** Holds no table back. */
   static <P> RunHolds<P> none() {
@@ -37,7 +37,7 @@ interface RunHolds<P> {
    */
   default void require(List<P> table) {}
 
-  /** Returns the rows of a part that the pass through its table must leave. */
+  /** Returns whether the pass that a part leads must leave rows of its table, and which. */
   default Optional<Left> leftIn(P part, List<P> table) {
     return Optional.empty();
   }

@@ -94,8 +94,8 @@ final class TablePass<I> {
 
   /** Goes through the visible rows, until they end or the thread is interrupted. */
   Progress<I> toEnd(int batch, Consumer<Progress<I>> listener) {
-    TablePages<I> pages =
-        new TablePages<>(members.stream().map(it -> it.source).toList(), leader.run.position());
+    List<TablePages.Source<I>> sources = members.stream().map(it -> it.source).toList();
+    TablePages<I> pages = new TablePages<>(sources, leader.run.position(), leader.run.admitted());
     int most =
         Math.min(
             Math.min(batch, leader.rows.column().sql().id().mostInAQuery()),

@@ -9,10 +9,12 @@ import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -116,53 +118,57 @@ final class TriggerFacts implements TriggerHolds.Facts<Part<?>> {
   /** Returns whether a part has such a row that needs a new value. Reads up to the first one. */
   @Override
   public boolean changes(Part<?> part, Content content, BooleanSupplier isStopped) {
-    Optional<Predicate<StoredRow<?>>> plaintext = plaintextIn(part);
-    if (content == Content.PLAINTEXT && plaintext.isEmpty()) {
-      return false;
+    Filter rows = content == Content.ANY ? Filter.ALL : withoutPlaintext(part);
+    if (content == Content.PLAINTEXT) {
+      if (rows.conditions().isEmpty()) {
+        return false;
+      }
+      rows = Filter.of("not (" + String.join(" and ", rows.conditions()) + ")", rows.parameters());
     }
-    Predicate<StoredRow<?>> isWanted =
-        plaintext
-            .filter(it -> content != Content.ANY)
-            .map(it -> content == Content.PLAINTEXT ? it : it.negate())
-            .orElse(row -> true);
     Question question = new Question(part.name(), content, part.data().primaryKeyId());
     Boolean known = answers.get(question);
-    boolean answer = known != null ? known : search(part, isWanted, isStopped);
+    boolean answer = known != null ? known : search(part, rows, isStopped);
     answers.put(question, answer);
     return answer;
   }
 
-  /** Returns the test for plaintext in a column, or in its source; empty if that refuses it. */
+  /** Selects the rows that have no plaintext in any column that accepts it, of any keyset. */
   @Override
-  public Optional<Predicate<StoredRow<?>>> plaintextIn(Part<?> part) {
-    JdbcColumnSql<?> column = columnOf(part).sql();
-    return registered.stream()
-        .filter(Reencryption::acceptsPlaintext)
-        .filter(
-            each ->
-                each.column()
-                    .map(ColumnSource::sql)
-                    .filter(
-                        it ->
-                            it.table().equals(column.table())
-                                && it.column().equals(column.source()))
-                    .isPresent())
-        .findFirst()
-        .map(each -> (RoutedReencryptor) each.reencryptor())
-        .map(values -> row -> !row.isObsolete() && values.isForeign(row.origin()));
+  public Filter withoutPlaintext(Part<?> part) {
+    Column<?> own = columnOf(part);
+    Filter all = Filter.ALL;
+    for (Reencryption<?> each : registered) {
+      ColumnSource<?> other = each.column().orElse(null);
+      if (other != null && each.acceptsPlaintext() && isInTableOf(own, other)) {
+        String name = other.sql().column();
+        RoutedReencryptor values = (RoutedReencryptor) each.reencryptor();
+        Filter encrypted = own.query("read", it -> values.ciphertextsIn(name, Dialects.of(it)));
+        String condition =
+            "(%1$s is null or %1$s is not null%2$s)".formatted(name, encrypted.appended());
+        all = all.and(Filter.of(condition, encrypted.parameters()));
+      }
+    }
+    return all;
+  }
+
+  /** Another database may have a table of the same name, with other columns. */
+  private static boolean isInTableOf(Column<?> own, ColumnSource<?> other) {
+    return other.table().equals(own.sql().table())
+        && (Objects.equals(other.dataSource(), own.route().dataSource())
+            || other.sql().column().equals(own.sql().source()));
   }
 
   /** A row that fails counts too, since a plaintext fails only until the run has set its index. */
-  private static <I> boolean search(
-      Part<I> part, Predicate<StoredRow<?>> isWanted, BooleanSupplier isStopped) {
+  private static <I> boolean search(Part<I> part, Filter wanted, BooleanSupplier isStopped) {
     Rows<I> rows = part.data().ordered(part.rows(), Position.of(part.name(), null));
     Run<I> run = part.data().start(rows, null);
-    for (Iterator<StoredRow<I>> all = rows.after(null, part.data().batch()); all.hasNext(); ) {
+    Iterator<StoredRow<I>> all = rows.after(null, part.data().batch(), wanted);
+    while (all.hasNext()) {
       if (isStopped.getAsBoolean()) {
         throw new CancellationException();
       }
       StoredRow<I> row = all.next();
-      if (!row.isNull() && isWanted.test(row) && !run.needsNothing(row)) {
+      if (!row.isNull() && !run.needsNothing(row)) {
         return true;
       }
     }

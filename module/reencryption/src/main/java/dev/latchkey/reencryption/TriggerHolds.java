@@ -3,8 +3,8 @@ package dev.latchkey.reencryption;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
 import dev.latchkey.reencryption.internal.AllowedTriggers.Undecided;
-import dev.latchkey.reencryption.internal.jdbc.StoredRow;
 import dev.latchkey.sql.internal.dialect.RowErrors;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TriggerHolds<P> implements RunHolds<P> {
 
-  /** The rows that a question is about. */
+  /** The rows that a question is about. A row is plaintext if any of its encrypted columns is. */
   enum Content {
     ANY,
     PLAINTEXT,
@@ -47,7 +47,7 @@ final class TriggerHolds<P> implements RunHolds<P> {
 
     boolean changes(P part, Content content, BooleanSupplier isStopped);
 
-    Optional<Predicate<StoredRow<?>>> plaintextIn(P part);
+    Filter withoutPlaintext(P part);
 
     boolean isAwaited(P part);
 
@@ -114,7 +114,6 @@ final class TriggerHolds<P> implements RunHolds<P> {
     }
   }
 
-  /** A column that refuses plaintext does not show which rows have some in another column. */
   @Override
   public Optional<Left> leftIn(P part, List<P> table) {
     List<Undecided> unseen =
@@ -123,7 +122,7 @@ final class TriggerHolds<P> implements RunHolds<P> {
             || (hasExceptions && facts.followsCompromise())
             || !changesPlaintext(table)
         ? Optional.empty()
-        : Optional.of(new Left(facts.plaintextIn(part).orElse(_ -> true), refusal(unseen)));
+        : Optional.of(new Left(facts.withoutPlaintext(part), refusal(unseen)));
   }
 
   private List<Undecided> judge(List<P> table) {

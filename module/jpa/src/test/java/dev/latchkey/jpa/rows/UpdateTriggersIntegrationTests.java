@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** A run fires an update trigger only if the team allows that, or if stopping does more harm. */
@@ -44,6 +46,20 @@ class UpdateTriggersIntegrationTests {
     @Id Long id = 1L;
 
     @Encrypted("customers")
+    String pin = "1234";
+  }
+
+  @Entity(name = "account")
+  static class Account {
+    @Id long id;
+
+    @Encrypted("customers")
+    String iban = "DE02";
+
+    @Encrypted("customers")
+    String note = "late";
+
+    @Encrypted("cards")
     String pin = "1234";
   }
 
@@ -254,12 +270,13 @@ class UpdateTriggersIntegrationTests {
         version(),
         application -> {
           application.rotate("customers");
-          assertThatThrownBy(() -> runOwn(application)).hasMessageContaining("would fire");
+          assertThatThrownBy(() -> runOwn(application, ".email"))
+              .hasMessageContaining("would fire");
           assertThat(Profile.traces(schema)).containsExactly(0, 0);
         });
     run(
         version("latchkey.reencryption.allowed-triggers=audited,stamped"),
-        application -> assertThat(runOwn(application)).isEqualTo(2));
+        application -> assertThat(runOwn(application, ".email")).isEqualTo(2));
   }
 
   @Test
@@ -333,7 +350,8 @@ class UpdateTriggersIntegrationTests {
             assertThat(run.failed()).isZero();
             assertThat(run.problem()).contains("privilege TRIGGER", "allowed-triggers=none");
           }
-          assertThatThrownBy(() -> runOwn(application)).hasMessageContaining("cannot see");
+          assertThatThrownBy(() -> runOwn(application, ".email"))
+              .hasMessageContaining("cannot see");
           assertThat(schema.text("select email from profile where id = 1")).isNotEqualTo(before);
           assertThat(plainRows()).isEqualTo(2);
           assertThat(Profile.traces(schema)).containsExactly(3, 3);
@@ -344,6 +362,47 @@ class UpdateTriggersIntegrationTests {
           application.keyset("customers").perform(KeyAction.COMPROMISE, old, false, "alice");
           assertThat(attempt("customers", application).complete()).isTrue();
           assertThat(plainRows()).isZero();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"refuse", "accept"})
+  @Tag("mysql")
+  void leavesExactlyTheRowsWithPlaintextInAnyColumnWhileMySqlHidesTheTriggers(String ibanMode) {
+    schema = mySql();
+    schema.execute("create table account (id bigint primary key, iban text, note text, pin text)");
+    run(
+        Application.version(limited("select, insert, update"), keys, Account.class)
+            .withPropertyValues(
+                "latchkey.keysets.cards.rotation.decrypt-for=30d",
+                "latchkey.fields.plaintext.account.iban=" + ibanMode,
+                "latchkey.fields.plaintext.account.note=accept",
+                "latchkey.fields.plaintext.account.pin=accept"),
+        application -> {
+          for (long id = 1; id <= 4; id++) {
+            Account account = new Account();
+            account.id = id;
+            application.save(account);
+          }
+          schema.execute(
+              "update account set note = 'late' where id = 2",
+              "update account set pin = '1234' where id = 3",
+              "update account set note = null, pin = null where id = 4",
+              "create trigger audited after update on account for each row insert into audit values (old.id)");
+          String updated = "select group_concat(distinct email order by email) from audit";
+          application.rotate("customers");
+
+          assertThatThrownBy(() -> runOwn(application, ".iban")).hasMessageContaining("cannot see");
+          assertThat(schema.text(updated)).isEqualTo("1,4");
+
+          schema.execute("delete from audit");
+          application.rotate("customers");
+          Reencryption run = attempt("customers", application);
+
+          assertThat(run.complete()).isFalse();
+          assertThat(run.failed()).isZero();
+          assertThat(run.problem()).contains("privilege TRIGGER");
+          assertThat(schema.text(updated)).isEqualTo("1,4");
         });
   }
 
@@ -394,11 +453,11 @@ class UpdateTriggersIntegrationTests {
     return Integer.parseInt(schema.text("select count(*) from profile where email like '%@x'"));
   }
 
-  /** Calls {@code run()} for the encrypted column, and returns how many rows it has changed. */
-  private static long runOwn(Application application) {
+  /** Calls {@code run()} for an encrypted column, and returns how many rows it has changed. */
+  private static long runOwn(Application application, String column) {
     return application.context().getBeansOfType(ReencryptionSource.class).values().stream()
         .flatMap(it -> it.reencryptions().stream())
-        .filter(it -> it.what().endsWith(".email"))
+        .filter(it -> it.what().endsWith(column))
         .mapToLong(it -> it.run().reencrypted())
         .sum();
   }

@@ -2,6 +2,8 @@ package dev.latchkey.reencryption.internal;
 
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.sql.internal.catalog.Syntax;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 
@@ -41,6 +43,11 @@ public interface RoutedReencryptor extends Reencryptor {
   /** Whether the {@link #foreignWriter} has written a stored value. */
   default boolean isForeign(byte[] stored) {
     return false;
+  }
+
+  /** Selects the values of a column that are not {@linkplain #isForeign foreign}. */
+  default Filter ciphertextsIn(String column, Syntax syntax) {
+    return Filter.ALL;
   }
 
   /** The key that a stored value names, even if no keyset has it; else {@link KeyIds#NONE}. */

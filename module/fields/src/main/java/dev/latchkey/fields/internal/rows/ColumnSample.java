@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.fields.internal.value.CiphertextCondition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.reencryption.internal.Route;

@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.rows;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.value.CiphertextCondition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;

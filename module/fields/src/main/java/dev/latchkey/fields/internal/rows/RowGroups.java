@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.rows;
 
+import dev.latchkey.fields.internal.value.CiphertextCondition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.value.CiphertextCondition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.fields.internal.value.ValueCipher;
 import dev.latchkey.key.KeyState;

@@ -6,6 +6,8 @@ import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
+import dev.latchkey.sql.internal.catalog.Syntax;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -146,6 +148,11 @@ public record StoredValues(
   @Override
   public boolean isForeign(byte[] stored) {
     return !form.isCiphertext(stored);
+  }
+
+  @Override
+  public Filter ciphertextsIn(String column, Syntax syntax) {
+    return CiphertextCondition.of(column, form, syntax);
   }
 
   @Override

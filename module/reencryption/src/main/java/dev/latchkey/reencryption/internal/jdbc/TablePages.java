@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class TablePages<I> {
    * Selects the first column, and with an attribute the other attributes. An application's code
    * receives exactly the columns that it has declared, so its values need {@link Pages#withIds}.
    */
-  public TablePages(List<Source<I>> columns, @Nullable I after) {
+  public TablePages(List<Source<I>> columns, @Nullable I after, Filter filter) {
     Source<I> first = columns.get(0);
     List<Source<I>> attributes =
         columns.stream()
@@ -55,7 +56,8 @@ public final class TablePages<I> {
         columns.stream().skip(1).<JdbcColumnSql<?>>map(it -> it.column.sql()).toList();
     this.selected = isShared ? attributes : List.of(first);
     this.table = new Column<>(sql.along(others), first.column.encoding(), first.column.route());
-    this.pages = new Pages<>(table, after, ROWS, /* associatedData= */ null).reading(this::reader);
+    this.pages =
+        new Pages<>(table, after, ROWS, /* associatedData= */ null, filter).reading(this::reader);
   }
 
   private Stream<String> names(List<Source<I>> columns) {

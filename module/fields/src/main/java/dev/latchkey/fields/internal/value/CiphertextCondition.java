@@ -1,14 +1,13 @@
-package dev.latchkey.fields.internal.rows;
+package dev.latchkey.fields.internal.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.catalog.Syntax;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.util.List;
 
 /** What {@link StoredForm#isCiphertext} decides, as a condition in SQL. */
-final class CiphertextCondition {
+public final class CiphertextCondition {
 
   private CiphertextCondition() {}
 
@@ -16,7 +15,7 @@ final class CiphertextCondition {
    * Selects the rows whose value has the shape of a ciphertext, of any key. A database that cannot
    * compare bytes only approximates it.
    */
-  static Filter of(String column, StoredForm form, Syntax syntax) {
+  public static Filter of(String column, StoredForm form, Syntax syntax) {
     byte[] marker = StoredForm.MARKER.getBytes(UTF_8);
     if (form == StoredForm.TEXT) {
       return syntax.comparesBytes()
