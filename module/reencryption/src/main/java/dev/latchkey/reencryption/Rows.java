@@ -200,7 +200,7 @@ interface Rows<I> {
     @Override
     public Reencryptor routed(Reencryptor reencryptor) {
       return reencryptor instanceof RoutedReencryptor routed
-          ? routed.on(column.route())
+          ? routed.on(column.route(), column::room)
           : reencryptor;
     }
   }

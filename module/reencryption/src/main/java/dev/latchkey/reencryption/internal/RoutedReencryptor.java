@@ -6,6 +6,7 @@ import dev.latchkey.sql.internal.catalog.Syntax;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** A re-encryptor that asks the database about a value, and has to ask the one of its tenant. */
 public interface RoutedReencryptor extends Reencryptor {
@@ -24,6 +25,15 @@ public interface RoutedReencryptor extends Reencryptor {
 
   /** The re-encryptor for the rows that a route leads to. */
   Reencryptor on(Route route);
+
+  /**
+   * Returns the same for a run, which may need to know the size of the column on that route.
+   *
+   * @param room asks the database how many characters or bytes the column stores
+   */
+  default Reencryptor on(Route route, LongSupplier room) {
+    return on(route);
+  }
 
   /** Whether this reencryptor accepts values that are not encrypted yet. */
   default boolean acceptsPlaintext() {

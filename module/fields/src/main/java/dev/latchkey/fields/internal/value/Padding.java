@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Appends spaces to the JSON of a boolean or an enum, whose length would show the value. If a
@@ -14,6 +15,7 @@ import java.util.function.IntSupplier;
 public final class Padding {
 
   private final int longest;
+  private final LongSupplier ownRoom;
   private final Map<Object, Long> rooms = new HashMap<>();
   private volatile long leastRoom = Long.MAX_VALUE;
 
@@ -23,7 +25,17 @@ public final class Padding {
    * @param longest the bytes of its longest value; 0 if its values are not padded
    */
   Padding(int longest) {
+    this(longest, () -> Long.MAX_VALUE);
+  }
+
+  private Padding(int longest, LongSupplier ownRoom) {
     this.longest = longest;
+    this.ownRoom = ownRoom;
+  }
+
+  /** Returns the padding for one more table, whose room does not limit the other tables. */
+  Padding within(LongSupplier room) {
+    return new Padding(longest, () -> Math.min(leastRoom, room.getAsLong()));
   }
 
   /**
@@ -42,7 +54,7 @@ public final class Padding {
     if (json.length >= longest) {
       return json;
     }
-    long room = leastRoom;
+    long room = Math.min(leastRoom, ownRoom.getAsLong());
     boolean isTight = room < longest + StoredForm.MOST_OVERHEAD;
     int length = isTight ? Math.clamp(room - overhead.getAsInt(), json.length, longest) : longest;
     byte[] padded = Arrays.copyOf(json, length);

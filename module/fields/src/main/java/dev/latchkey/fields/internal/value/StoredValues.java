@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Re-encrypts values as a column stores them, which may be plaintext. It opens every value, so that
@@ -118,6 +120,14 @@ public record StoredValues(
   @Override
   public Reencryptor on(Route route) {
     return new StoredValues(keys, form, inRow, beforeReplacing.on(route), decrypts, route);
+  }
+
+  @Override
+  public Reencryptor on(Route route, LongSupplier room) {
+    SingletonSupplier<Long> bytes = SingletonSupplier.of(() -> form.longest(room.getAsLong()));
+    Padding padding = cipher().padding().within(bytes::obtain);
+    Function<byte[], ValueCipher<?>> fitting = data -> inRow.apply(data).with(padding);
+    return new StoredValues(keys, form, fitting, beforeReplacing.on(route), decrypts, route);
   }
 
   @Override

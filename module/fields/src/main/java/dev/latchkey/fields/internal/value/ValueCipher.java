@@ -58,6 +58,20 @@ public record ValueCipher<T>(
         name, codec, padding, contexts, plaintext, reads, writes, isUse, inexact, former);
   }
 
+  ValueCipher<T> with(Padding other) {
+    return new ValueCipher<>(
+        name,
+        codec,
+        other,
+        contexts,
+        plaintext,
+        plaintextReads,
+        writesPlaintext,
+        isUse,
+        inexact,
+        former);
+  }
+
   /** Returns this cipher with another plain form; null for the text of the value itself. */
   public ValueCipher<T> withFormer(@Nullable FormerCipher converter) {
     return new ValueCipher<>(

@@ -89,6 +89,12 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return query("inspected", connection -> new UpdateTriggers(entry(connection)).names());
   }
 
+  /** Returns how many characters or bytes the column stores. */
+  public long room() {
+    SqlName name = SqlName.of(sql.column());
+    return query("inspected", it -> Dialects.of(it).describe(sql.name(), name)).room();
+  }
+
   public boolean isUnique() {
     return query("inspected", connection -> entry(connection).isUnique());
   }
