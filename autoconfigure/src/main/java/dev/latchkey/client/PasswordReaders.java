@@ -39,6 +39,18 @@ record PasswordReaders(
   }
 
   /**
+   * Returns whether Spring has injected a bean with the password into a bean, also indirectly.
+   *
+   * @param ignored the beans that are visited, and the clients, which do not pass a password on
+   */
+  boolean wasInjectedInto(String bean, Set<String> ignored) {
+    return Stream.of(beans.getDependenciesForBean(bean))
+        .filter(each -> beans.containsBeanDefinition(each) && ignored.add(each))
+        .anyMatch(
+            it -> passwordOf(it).filter(isSkipped).isPresent() || wasInjectedInto(it, ignored));
+  }
+
+  /**
    * Returns whether a bean is bound to the password, or is built from a bean that is.
    *
    * @param ignored the beans that are visited, and the clients: a wrapper of a pool has no password

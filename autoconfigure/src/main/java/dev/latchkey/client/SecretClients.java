@@ -3,6 +3,7 @@ package dev.latchkey.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.Modules;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,9 +78,12 @@ public final class SecretClients
       each.connectBean(bean, name);
     }
     for (SkippedPassword each : skipped) {
-      if (severalOf(each.client()).anyMatch(it -> it.lacksSecret(bean, name))) {
-        each.refuseIfMissingIn(bean, name, environment);
-      }
+      Predicate<String> isSkipped = (each.prefix() + ".password")::equals;
+      PasswordReaders readers = new PasswordReaders(beans, environment, isSkipped);
+      severalOf(each.client())
+          .filter(it -> it.lacksSecret(bean, name))
+          .map(it -> readers.wasInjectedInto(name, new HashSet<>(it.beanNames())))
+          .forEach(isBuiltFrom -> each.refuseIfMissingIn(bean, name, isBuiltFrom, environment));
     }
     return bean;
   }

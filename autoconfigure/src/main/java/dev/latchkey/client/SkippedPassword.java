@@ -18,10 +18,14 @@ import org.springframework.core.env.Environment;
  */
 record SkippedPassword(String prefix, String client) {
 
-  /** Refuses a bean that has the address and the username of this login, but no password. */
-  void refuseIfMissingIn(Object bean, String name, Environment environment) {
+  /**
+   * Refuses a bean that has the username of this login, but no password. A bean with another
+   * address counts only if it is built from this login's properties, as the pool of a replica is.
+   */
+  void refuseIfMissingIn(Object bean, String name, boolean isBuiltFrom, Environment environment) {
     BeanWrapper login = new BeanWrapperImpl(bean);
-    if (Stream.of("url", "jdbcUrl", "host").anyMatch(each -> hasAddress(login, each, environment))
+    Stream<String> addresses = Stream.of("url", "jdbcUrl", "host");
+    if ((isBuiltFrom || addresses.anyMatch(each -> hasAddress(login, each, environment)))
         && has(login, "username", OwnCredentials.unlessReplaced(prefix + ".username", environment))
         && has(login, "password", null)) {
       throw new LatchkeyException(

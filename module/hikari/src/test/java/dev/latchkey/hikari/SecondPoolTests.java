@@ -30,6 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -121,7 +122,7 @@ class SecondPoolTests {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {FromComponent.class, FromContext.class})
+  @ValueSource(classes = {FromComponent.class, FromContext.class, Replica.class})
   void refusesAPoolWhoseCodeTakesTheLoginWithoutItsPassword(Class<?> second) {
     ApplicationContextRunner inheriting =
         runner
@@ -157,6 +158,36 @@ class SecondPoolTests {
             Inherited.properties(
                 "spring.datasource.username=shop", "spring.datasource.password=inherited"))
         .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void refusesAReplicaThatHasLostItsUsernameToo() {
+    runner
+        .withUserConfiguration(Replica.class)
+        .withInitializer(
+            Inherited.properties(
+                "spring.datasource.username=" + Inherited.ABSENT,
+                "spring.datasource.password=" + Inherited.ABSENT))
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessageContaining("'second' has the login of spring.datasource without"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {OtherUser.class, AfterPrimary.class})
+  void acceptsAPasswordlessLoginThatCodeBuilds(Class<?> second) {
+    runner
+        .withUserConfiguration(second)
+        .withInitializer(
+            Inherited.properties(
+                "spring.datasource.username=shop", "spring.datasource.password=inherited"))
+        .run(
+            context ->
+                assertThat(context.getBean("second", HikariDataSource.class).getPassword())
+                    .isNull());
   }
 
   private static HikariDataSource pool(DataSourceProperties properties) {
@@ -258,6 +289,43 @@ class SecondPoolTests {
     @Bean(defaultCandidate = false)
     HikariDataSource second(Pools pools) {
       return pool(pools.properties());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @Import(Pools.class)
+  static class Replica {
+
+    @Bean(defaultCandidate = false)
+    HikariDataSource second(Pools pools) {
+      HikariDataSource pool = pool(pools.properties());
+      pool.setJdbcUrl("jdbc:postgresql://replica.invalid/shop");
+      return pool;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @Import(Pools.class)
+  static class OtherUser {
+
+    @Bean(defaultCandidate = false)
+    HikariDataSource second(Pools pools) {
+      HikariDataSource pool = pool(pools.properties());
+      pool.setUsername("reader");
+      return pool;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class AfterPrimary {
+
+    @Bean(defaultCandidate = false)
+    @DependsOn("dataSource")
+    HikariDataSource second() {
+      HikariDataSource pool = new HikariDataSource();
+      pool.setJdbcUrl("jdbc:postgresql://db.invalid/other");
+      pool.setUsername("shop");
+      return pool;
     }
   }
 
