@@ -3,6 +3,7 @@ package dev.latchkey.store;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.property.internal.StoreChoice;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class BeanStoreProvider implements StoreProvider {
 
   @Override
   public KeysetStore open(StoreContext context) {
-    return Beans.of(context).later(KeysetStore.class, "latchkey.store.type");
+    return Beans.of(context).later(KeysetStore.class, StoreChoice.STORE);
   }
 
   /** Wraps keysets with the application's own bean. */
@@ -34,7 +35,7 @@ final class BeanStoreProvider implements StoreProvider {
 
     @Override
     public KeyEncryptionKeys open(StoreContext context) {
-      return Beans.of(context).later(KeyEncryptionKeys.class, "latchkey.kms.type");
+      return Beans.of(context).later(KeyEncryptionKeys.class, StoreChoice.KMS);
     }
   }
 

@@ -154,7 +154,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   /** In memory, the settings of the stores and KMSs that a test replaces need not resolve. */
   private static <T> T bind(String group, Class<T> type, StoreContext context) {
-    return StoreChoice.in(context.environment()).named().equals(MemoryStoreProvider.TYPE)
+    return StoreChoice.isInMemory(context.environment())
         ? Binder.get(context.environment()).bindOrCreate(group, type)
         : context.bind(group, type);
   }

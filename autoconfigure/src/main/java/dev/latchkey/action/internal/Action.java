@@ -465,7 +465,7 @@ final class Action {
 
   private StatusText statusText() {
     String vault =
-        context.getEnvironment().resolvePlaceholders("${latchkey.vault.uri:your address}");
+        context.getEnvironment().resolvePlaceholders("${" + StoreChoice.VAULT + ":your address}");
     return new StatusText(operations, pageText(), vault);
   }
 

@@ -1,5 +1,10 @@
 package dev.latchkey.action.internal;
 
+import static dev.latchkey.backup.internal.BackupProperties.PUBLIC_KEY;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
+import static dev.latchkey.property.internal.StoreChoice.MEMORY;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
+
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
 import dev.latchkey.internal.Purpose;
@@ -96,12 +101,7 @@ final class TrainingLaunch implements BeanPostProcessor {
     private static final int INVENTED_LENGTH = 32;
 
     OnlyMemory() {
-      super(
-          "latchkeyTraining",
-          Map.of(
-              "latchkey.store.type", "memory",
-              "latchkey.kms.type", "memory",
-              "latchkey.backup.public-key", ""));
+      super("latchkeyTraining", Map.of(STORE, MEMORY, KMS, MEMORY, PUBLIC_KEY, ""));
     }
 
     @Override

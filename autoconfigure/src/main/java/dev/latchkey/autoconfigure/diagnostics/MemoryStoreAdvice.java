@@ -44,8 +44,7 @@ final class MemoryStoreAdvice {
     }
     List<Throwable> causes = failures.stream().flatMap(Causes::of).toList();
     boolean isAbsent = causes.stream().anyMatch(AbsentSecretException.class::isInstance);
-    // unlike the environment, this tolerates a placeholder without a value
-    boolean isInMemory = EffectiveProperty.text(STORE, known).equalsIgnoreCase("memory");
+    boolean isInMemory = StoreChoice.isInMemory(known);
     if (InMemory.isTestWithAnyStore(known)) {
       boolean isOutOfReach =
           isOfStore

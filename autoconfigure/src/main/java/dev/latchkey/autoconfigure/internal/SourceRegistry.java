@@ -3,8 +3,8 @@ package dev.latchkey.autoconfigure.internal;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.memory.internal.MemorySecretSource;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
@@ -93,7 +93,7 @@ public final class SourceRegistry {
       ListableBeanFactory beans,
       ConfigurableEnvironment environment) {
     RotatingOverrides overrides = new RotatingOverrides(prefix, environment);
-    boolean isInMemory = InMemory.isSelected(environment);
+    boolean isInMemory = StoreChoice.isInMemory(environment);
     if (isInMemory
         && !storeHas(prefix)
         && !SuppliedSecrets.in(environment).replacesSources()

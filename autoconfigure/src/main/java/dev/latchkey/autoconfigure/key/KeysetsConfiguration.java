@@ -32,6 +32,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
@@ -149,7 +150,7 @@ final class KeysetsConfiguration {
 
   private static RotationService advised(
       RotationService rotation, ConfigurableEnvironment environment) {
-    if (InMemory.isSelected(environment)) {
+    if (StoreChoice.isInMemory(environment)) {
       rotation.registry().adviseOnUnknownKeys(InMemory.adviceOnUnknownKeys(environment));
     }
     return rotation;

@@ -2,7 +2,6 @@ package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
@@ -20,7 +19,7 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
     if (!EffectiveProperty.existsBelow("latchkey", settings.environment())) {
       return;
     }
-    if (InMemory.isSelected(settings.environment())) {
+    if (StoreChoice.isInMemory(settings.environment())) {
       ofClients(); // a test has replaced the servers that the other settings are for
       return;
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.test;
 
 import static dev.latchkey.property.internal.StoreChoice.KMS;
+import static dev.latchkey.property.internal.StoreChoice.MEMORY;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
 import static dev.latchkey.property.internal.StoreChoice.VAULT;
 
@@ -37,8 +38,6 @@ import org.springframework.core.env.StandardEnvironment;
 record MemoryOnly(List<String> secrets) {
 
   private static final String ENABLED = "latchkey.enabled";
-
-  static final String MEMORY = "memory";
 
   private static final List<ConfigurationPropertyName> SERVERS =
       Stream.of(STORE, KMS, VAULT).map(ConfigurationPropertyName::of).toList();

@@ -59,15 +59,15 @@ record TestEnvironment(boolean isSlice, @Nullable MemoryOnly memoryOnly) {
   /** Overrides everything but the properties of the test itself. */
   private static void preferMemory(ConfigurableEnvironment environment) {
     MutablePropertySources sources = environment.getPropertySources();
-    Map<String, Object> properties = new HashMap<>(Map.of(StoreChoice.STORE, MemoryOnly.MEMORY));
+    Map<String, Object> properties = new HashMap<>(Map.of(StoreChoice.STORE, StoreChoice.MEMORY));
     MapPropertySource memory = new MapPropertySource(InMemory.SLICE_SOURCE, properties);
     if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
       sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, memory);
     } else {
       sources.addLast(memory);
     }
-    if (InMemory.isSelected(environment)) {
-      properties.put(StoreChoice.KMS, MemoryOnly.MEMORY);
+    if (StoreChoice.isInMemory(environment)) {
+      properties.put(StoreChoice.KMS, StoreChoice.MEMORY);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.autoconfigure.test;
 import dev.latchkey.autoconfigure.internal.SourceRegistry;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
 import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +33,12 @@ final class TestSecrets extends MapPropertySource implements SuppliedSecrets {
 
   @Override
   public boolean replacesSources() {
-    return replacesSources && InMemory.isSelected(environment);
+    return replacesSources && StoreChoice.isInMemory(environment);
   }
 
   @Override
   public Optional<SecretReference> insteadOf(SecretReference absent) {
-    if (!InMemory.isSelected(environment)) {
+    if (!StoreChoice.isInMemory(environment)) {
       return Optional.empty();
     }
     // A value is generated in memory, never in a source that the test really reads.

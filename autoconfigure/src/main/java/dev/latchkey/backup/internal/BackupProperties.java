@@ -26,7 +26,7 @@ import org.springframework.util.StringUtils;
 @ConfigurationProperties("latchkey.backup")
 public record BackupProperties(@Nullable String publicKey) {
 
-  static final String PUBLIC_KEY = "latchkey.backup.public-key";
+  public static final String PUBLIC_KEY = "latchkey.backup.public-key";
 
   /**
    * Reads the public key, if one is configured. Like Latchkey's other properties, it cannot come

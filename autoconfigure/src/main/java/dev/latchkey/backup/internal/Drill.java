@@ -1,12 +1,18 @@
 package dev.latchkey.backup.internal;
 
+import static dev.latchkey.backup.internal.BackupProperties.PUBLIC_KEY;
+import static dev.latchkey.property.internal.StoreChoice.KMS;
+import static dev.latchkey.property.internal.StoreChoice.MEMORY;
+import static dev.latchkey.property.internal.StoreChoice.SEALED_FILE;
+import static dev.latchkey.property.internal.StoreChoice.STORE;
+import static dev.latchkey.property.internal.StoreChoice.VAULT;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOpener;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import java.util.List;
 import java.util.Map;
@@ -33,17 +39,7 @@ public final class Drill {
   private static final String NAME = "latchkeyDrill";
 
   private static final Map<String, Object> IN_MEMORY =
-      Map.of(
-          StoreChoice.STORE,
-          "memory",
-          StoreChoice.KMS,
-          "memory",
-          StoreChoice.VAULT,
-          "",
-          "latchkey.sealed-file",
-          "",
-          BackupProperties.PUBLIC_KEY,
-          "");
+      Map.of(STORE, MEMORY, KMS, MEMORY, VAULT, "", SEALED_FILE, "", PUBLIC_KEY, "");
 
   private final Recovery recovery;
   private final Backend store;

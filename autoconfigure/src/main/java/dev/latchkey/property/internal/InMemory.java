@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Whether an environment selects the memory store, and whether it belongs to a Spring test. */
+/** The settings of the memory store, and the property sources of a Spring test. */
 public final class InMemory {
 
   /** The start of the name of each property source that Latchkey adds to a test. */
@@ -21,13 +21,9 @@ public final class InMemory {
 
   private InMemory() {}
 
-  public static boolean isSelected(Environment environment) {
-    return "memory".equalsIgnoreCase(environment.getProperty(StoreChoice.STORE));
-  }
-
   /** Whether keysets start with the same keys as in the other memory stores of this JVM. */
   public static boolean hasSameKeys(Environment environment) {
-    return isSelected(environment)
+    return StoreChoice.isInMemory(environment)
         && Binder.get(environment).bind(SAME_KEYS, Boolean.class).orElse(false);
   }
 
@@ -44,7 +40,7 @@ public final class InMemory {
 
   /** Whether this is a Spring test with the memory store. */
   public static boolean isTest(ConfigurableEnvironment environment) {
-    return isTestWithAnyStore(environment) && isSelected(environment);
+    return isTestWithAnyStore(environment) && StoreChoice.isInMemory(environment);
   }
 
   public static boolean isTestWithAnyStore(ConfigurableEnvironment environment) {

@@ -18,9 +18,11 @@ public record StoreChoice(String named, String kms, boolean namesVault) {
   public static final String KMS = "latchkey.kms.type";
   public static final String VAULT = "latchkey.vault.uri";
   public static final String DIRECTORY = "latchkey.store.file.directory";
+  public static final String SEALED_FILE = "latchkey.sealed-file";
+  public static final String MEMORY = "memory";
 
   /** The properties by which an application chooses a store other than the default one. */
-  public static final List<String> PROPERTIES = List.of(STORE, VAULT, "latchkey.sealed-file");
+  public static final List<String> PROPERTIES = List.of(STORE, VAULT, SEALED_FILE);
 
   public static StoreChoice in(Environment environment) {
     return new StoreChoice(
@@ -37,6 +39,11 @@ public record StoreChoice(String named, String kms, boolean namesVault) {
   /** Returns whether the address of Vault has a text. An empty address turns Vault off. */
   public static boolean hasVault(Environment environment) {
     return !EffectiveProperty.text(VAULT, environment).isBlank();
+  }
+
+  /** Returns whether the memory store is selected. Resolves no other property. */
+  public static boolean isInMemory(Environment environment) {
+    return environment.resolvePlaceholders("${" + STORE + ":}").strip().equalsIgnoreCase(MEMORY);
   }
 
   /** Returns the type of the store, which may be the default. */

@@ -2,7 +2,7 @@ package dev.latchkey.store.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.property.internal.InMemory;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.Optional;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -19,7 +19,7 @@ public final class ApplicationName {
   public static Optional<String> in(Environment environment) {
     return Optional.ofNullable(environment.getProperty("spring.application.name"))
         .filter(StringUtils::hasText)
-        .map(name -> InMemory.isSelected(environment) ? similarOwner(name) : name);
+        .map(name -> StoreChoice.isInMemory(environment) ? similarOwner(name) : name);
   }
 
   /**

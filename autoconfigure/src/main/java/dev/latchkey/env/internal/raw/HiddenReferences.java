@@ -152,7 +152,7 @@ public final class HiddenReferences {
   /** Without a store of its own, a deployment has no secret at {@code vault@} to compare with. */
   private boolean isComparable(String reference) {
     return !reference.startsWith("vault@")
-        || (!InMemory.isSelected(environment) && StoreChoice.isMadeIn(environment));
+        || (!StoreChoice.isInMemory(environment) && StoreChoice.isMadeIn(environment));
   }
 
   private boolean hides(RawValue value) {

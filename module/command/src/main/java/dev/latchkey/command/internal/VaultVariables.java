@@ -5,6 +5,7 @@ import dev.latchkey.command.internal.shell.ShellLogin;
 import dev.latchkey.command.internal.shell.ShellRoute;
 import dev.latchkey.command.internal.shell.ShellRoute.Purpose;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.vault.internal.shell.IgnoredVariables;
 import dev.latchkey.vault.internal.shell.ShellVariables;
@@ -37,7 +38,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 final class VaultVariables {
 
-  private static final String ADDRESS = "latchkey.vault.uri";
   private static final String TOKEN = "latchkey.vault.token";
   private static final String TOKEN_FILE = "latchkey.vault.token-file";
   private static final String NAMESPACE = "latchkey.vault.namespace";
@@ -91,7 +91,7 @@ final class VaultVariables {
    * @throws LatchkeyException if the configuration would send a variable or the token elsewhere
    */
   StoreContext forConnection(ConfigurableEnvironment environment, Role role) {
-    if (environment.getProperty(ADDRESS, "").isBlank()) {
+    if (environment.getProperty(StoreChoice.VAULT, "").isBlank()) {
       return context(environment, VaultRoute.configured());
     }
     Optional<ShellLogin> login = loginInUse(environment);
@@ -259,7 +259,7 @@ final class VaultVariables {
 
   /** The configured server, its namespace, and the source of the user's token. */
   String describe(ConfigurableEnvironment environment, Role role) {
-    String address = environment.getProperty(ADDRESS, "");
+    String address = environment.getProperty(StoreChoice.VAULT, "");
     String namespace = namespace(environment, role);
     warn(environment, role);
     return "Vault at "
@@ -359,7 +359,7 @@ final class VaultVariables {
       Map<String, String> visible, ConfigurableEnvironment environment) {
     Map<String, Object> values = new HashMap<>(visible);
     if (!visible.isEmpty() || shell(environment).isForServer()) {
-      values.put(ADDRESS, address(environment)); // so that nothing changes the compared address
+      values.put(StoreChoice.VAULT, address(environment)); // keeps the compared address fixed
     }
     return Environments.overridden(environment, values);
   }
@@ -377,7 +377,7 @@ final class VaultVariables {
   }
 
   private static String address(ConfigurableEnvironment environment) {
-    return Environments.text(ADDRESS, environment);
+    return Environments.text(StoreChoice.VAULT, environment);
   }
 
   private static String shown(String address) {

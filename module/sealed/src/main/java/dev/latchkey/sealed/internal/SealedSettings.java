@@ -7,10 +7,10 @@ import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.property.internal.CredentialFile;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MasterKeyProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.property.internal.MissingSettingException;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
 @AccessesKeyMaterial
 public final class SealedSettings {
 
-  public static final String FILE = "latchkey.sealed-file";
+  public static final String FILE = StoreChoice.SEALED_FILE;
 
   public static final String KEY_FILE = "latchkey.master-key-file";
 
@@ -59,7 +59,7 @@ public final class SealedSettings {
 
   /** Whether a sealed file answers {@code vault@}. A test in memory needs neither file nor key. */
   public static boolean answers(Environment environment) {
-    return text(FILE, environment).isPresent() && !InMemory.isSelected(environment);
+    return text(FILE, environment).isPresent() && !StoreChoice.isInMemory(environment);
   }
 
   /** Refuses an environment in which both the sealed file and Vault could answer references. */

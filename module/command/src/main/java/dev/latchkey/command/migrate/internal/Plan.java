@@ -19,6 +19,7 @@ import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.command.migrate.internal.Deployments.Deployment;
 import dev.latchkey.command.migrate.internal.VariableUses.Use;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -395,7 +396,7 @@ public final class Plan {
                     .add(location + ": " + each));
     Edit edit = cloud.edit(setting, document);
     replacesSpringCloudVault |= !edit.isEmpty();
-    renamesAddress |= edit.name().equals("latchkey.vault.uri");
+    renamesAddress |= edit.name().equals(StoreChoice.VAULT);
     boolean isRenamed = !edit.name().equals(setting.name());
     if (isRenamed && referenced.contains(EarlyProperties.uniform(setting.name()))) {
       manual.add("%s: replace it by %s, also in placeholders".formatted(location, edit.name()));

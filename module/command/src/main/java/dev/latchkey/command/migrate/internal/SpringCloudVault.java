@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.edit.Edit;
 import dev.latchkey.command.internal.file.Setting;
+import dev.latchkey.property.internal.StoreChoice;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -65,7 +66,7 @@ final class SpringCloudVault {
     if (name.equals("host") && value("uri", document).isEmpty()) {
       String scheme = value("scheme", document).orElse("https");
       String port = value("port", document).orElse("8200");
-      return new Edit(setting, "latchkey.vault.uri", scheme + "://" + setting.value() + ":" + port);
+      return new Edit(setting, StoreChoice.VAULT, scheme + "://" + setting.value() + ":" + port);
     }
     String replacement = name.equals("connection-timeout") ? "connect-timeout" : name;
     return SAME.matcher(name).matches() || !replacement.equals(name)
