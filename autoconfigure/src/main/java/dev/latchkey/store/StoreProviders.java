@@ -4,12 +4,12 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.internal.UnansweredReferences;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -114,8 +114,11 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   private KmsProvider kms(StoreProvider store, StoreContext context) {
     String type = bind(KMS, LatchkeyKmsProperties.class, context).type();
+    ConfigurableEnvironment environment = context.environment();
     if (!StringUtils.hasText(type)
-        || (store instanceof MemoryStoreProvider && InMemory.replacesKms(context.environment()))) {
+        || (store instanceof MemoryStoreProvider
+            && ProcessKind.isSpringTest(environment)
+            && EffectiveProperty.outranks(StoreChoice.STORE, StoreChoice.KMS, environment))) {
       type = store.defaultKms();
     }
     if (type == null) {
@@ -149,7 +152,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
               latchkey.kms.type=file\
           """);
     }
-    return named(type, KMS, kms, KmsProvider::type, context.environment());
+    return named(type, KMS, kms, KmsProvider::type, environment);
   }
 
   /** In memory, the settings of the stores and KMSs that a test replaces need not resolve. */

@@ -6,10 +6,10 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.AccessRefusedException;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.property.internal.EffectiveProperty;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.AbsentSecretException;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -45,7 +45,7 @@ final class MemoryStoreAdvice {
     List<Throwable> causes = failures.stream().flatMap(Causes::of).toList();
     boolean isAbsent = causes.stream().anyMatch(AbsentSecretException.class::isInstance);
     boolean isInMemory = StoreChoice.isInMemory(known);
-    if (InMemory.isTestWithAnyStore(known)) {
+    if (ProcessKind.isSpringTest(known)) {
       boolean isOutOfReach =
           isOfStore
               && StoreChoice.isMadeIn(known)

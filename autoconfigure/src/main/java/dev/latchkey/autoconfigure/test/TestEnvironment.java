@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.test;
 
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.StoreChoice;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ record TestEnvironment(boolean isSlice, @Nullable MemoryOnly memoryOnly) {
       Class<?> test = event.getSpringApplication().getMainApplicationClass();
       if (test != null
           && environment.getPropertySources().contains(OF_TESTS)
-          && !InMemory.isTestWithAnyStore(environment)) {
+          && !ProcessKind.isSpringTest(environment)) {
         of(test).applyTo(environment);
       }
     }

@@ -7,9 +7,9 @@ import dev.latchkey.env.internal.raw.NotComparableException;
 import dev.latchkey.env.internal.raw.NotEmptyProperties;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Purpose;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -54,7 +54,7 @@ public final class HiddenLookups {
   void prepare(ConfigurableEnvironment environment) {
     if (StartupReader.isAheadOfTime()
         || !reader.properties().isEnabled()
-        || InMemory.isTestWithAnyStore(environment)
+        || ProcessKind.isSpringTest(environment)
         || ProcessPurpose.in(environment) == Purpose.TRAINING) {
       return;
     }

@@ -14,6 +14,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.ImportProblems;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,7 +62,8 @@ public final class KeysetImports implements AutoCloseable {
    */
   public KeysetDefinition add(KeysetDefinition definition) {
     ImportFrom from = sources.get(definition.id().name());
-    if (from == null || (from.isStore() && InMemory.isTest(context.environment()))) {
+    if (from == null
+        || (from.isStore() && ProcessKind.isSpringTestInMemory(context.environment()))) {
       return definition;
     }
     Origin origin =
@@ -153,7 +155,8 @@ public final class KeysetImports implements AutoCloseable {
         return imported;
       } catch (LatchkeyException ex) {
         boolean mayBeMadeUp =
-            InMemory.isTest(context.environment()) || InMemory.isSlice(context.environment());
+            ProcessKind.isSpringTestInMemory(context.environment())
+                || InMemory.isSlice(context.environment());
         if (from.kind() != ImportFrom.Kind.PROPERTY || !mayBeMadeUp) {
           throw ex;
         }

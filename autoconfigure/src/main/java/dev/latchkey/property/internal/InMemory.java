@@ -38,24 +38,8 @@ public final class InMemory {
             .formatted(SAME_KEYS);
   }
 
-  /** Whether this is a Spring test with the memory store. */
-  public static boolean isTest(ConfigurableEnvironment environment) {
-    return isTestWithAnyStore(environment) && StoreChoice.isInMemory(environment);
-  }
-
-  public static boolean isTestWithAnyStore(ConfigurableEnvironment environment) {
-    return environment.getPropertySources().stream()
-        .anyMatch(source -> source.getName().startsWith(TEST_SOURCE));
-  }
-
   /** Whether this is a test slice, with any store. */
   public static boolean isSlice(ConfigurableEnvironment environment) {
     return environment.getPropertySources().contains(SLICE_SOURCE);
-  }
-
-  /** Whether a test's choice of memory takes precedence over the configuration that names a KMS. */
-  public static boolean replacesKms(ConfigurableEnvironment environment) {
-    return isTest(environment)
-        && EffectiveProperty.outranks(StoreChoice.STORE, StoreChoice.KMS, environment);
   }
 }

@@ -3,7 +3,6 @@ package dev.latchkey.env.internal.raw;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.internal.Printable;
-import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.internal.disk.ProcessKind;
@@ -48,7 +47,8 @@ public final class HiddenReferences {
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   public List<String> describe(Function<SecretReference, Set<String>> fields) {
-    return environment.getActiveProfiles().length > 0 && mayUseDevelopersStore()
+    return environment.getActiveProfiles().length > 0
+            && ProcessKind.mayUseDevelopersStore(environment)
         ? List.of()
         : find(fields, this::isComparable).stream()
             .filter(each -> !each.isOutranked())
@@ -75,13 +75,9 @@ public final class HiddenReferences {
    * @param fields returns the fields at the path of an import that the environment has not read
    */
   public void predictEmptyVariables(Function<SecretReference, Set<String>> fields) {
-    if (!mayUseDevelopersStore()) {
+    if (!ProcessKind.mayUseDevelopersStore(environment)) {
       refuse(findEmptied(fields));
     }
-  }
-
-  private boolean mayUseDevelopersStore() {
-    return ProcessKind.allowsDevelopment(environment) && StoreChoice.in(environment).isEmbedded();
   }
 
   private List<HiddenProperty> findEmptied(Function<SecretReference, Set<String>> fields) {
@@ -105,7 +101,7 @@ public final class HiddenReferences {
 
   private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {
     return found.isEmpty()
-            || InMemory.isTestWithAnyStore(environment)
+            || ProcessKind.isSpringTest(environment)
             || ProcessKind.usesDevelopersStore(environment)
         ? List.of()
         : found;

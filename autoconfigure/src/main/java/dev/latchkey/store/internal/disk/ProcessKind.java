@@ -56,7 +56,7 @@ public enum ProcessKind {
     if (ProcessPurpose.in(environment) == Purpose.TRAINING) {
       return TRAINING;
     }
-    if (InMemory.isTestWithAnyStore(environment) || BuildDirectory.hasTestsOfThisProcess()) {
+    if (isSpringTest(environment) || BuildDirectory.hasTestsOfThisProcess()) {
       return TEST;
     }
     boolean isPackaged = !BuildDirectory.hasClassesOfThisProcess();
@@ -96,11 +96,24 @@ public enum ProcessKind {
     environment.getPropertySources().addLast(new MapPropertySource(ASSUMED + this, Map.of()));
   }
 
+  /** Returns whether Spring's test framework has prepared this environment. */
+  public static boolean isSpringTest(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .anyMatch(source -> source.getName().startsWith(InMemory.TEST_SOURCE));
+  }
+
+  public static boolean isSpringTestInMemory(ConfigurableEnvironment environment) {
+    return isSpringTest(environment) && StoreChoice.isInMemory(environment);
+  }
+
   /** Returns whether this process uses a developer's own embedded store, also in a test. */
   public static boolean usesDevelopersStore(ConfigurableEnvironment environment) {
-    return StoreChoice.in(environment).isEmbedded()
-        && allowsDevelopment(environment)
-        && of(environment) != SERVER;
+    return mayUseDevelopersStore(environment) && of(environment) != SERVER;
+  }
+
+  /** Returns whether the properties allow a developer's own embedded store, in any process. */
+  public static boolean mayUseDevelopersStore(Environment environment) {
+    return allowsDevelopment(environment) && StoreChoice.in(environment).isEmbedded();
   }
 
   /** Returns whether there is no profile, or a developer's, and no sign of a server. */
