@@ -5,6 +5,7 @@ import static dev.latchkey.property.internal.StoreChoice.KMS;
 import static dev.latchkey.property.internal.StoreChoice.MEMORY;
 import static dev.latchkey.property.internal.StoreChoice.STORE;
 
+import dev.latchkey.backup.internal.Drill;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
 import dev.latchkey.internal.Purpose;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
@@ -52,9 +52,7 @@ final class TrainingLaunch implements BeanPostProcessor {
     environment.getPropertySources().addLast(new MapPropertySource("latchkeyTrainingLog", levels));
 
     // A registered store stays in use if a config server overrides the properties later.
-    ConfigurableEnvironment nothingElse = new AbstractEnvironment() {};
-    nothingElse.getPropertySources().addFirst(new OnlyMemory());
-    Backend memory = Backend.create(nothingElse);
+    Backend memory = Drill.createMemoryStore();
     bootstrap.register(Backend.class, _ -> memory);
     return new TrainingLaunch(memory);
   }

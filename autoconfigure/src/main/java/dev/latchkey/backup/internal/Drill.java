@@ -65,11 +65,8 @@ public final class Drill {
     if (bootstrap.isRegistered(Backend.class)) {
       throw ownBackend("registers its own Backend");
     }
-    MapPropertySource overrides = new MapPropertySource(NAME, IN_MEMORY);
-    environment.getPropertySources().addFirst(overrides);
-    ConfigurableEnvironment nothingElse = new AbstractEnvironment() {};
-    nothingElse.getPropertySources().addFirst(overrides);
-    Backend memory = Backend.create(nothingElse);
+    environment.getPropertySources().addFirst(new MapPropertySource(NAME, IN_MEMORY));
+    Backend memory = createMemoryStore();
     recovery.plan(memory, memory.secrets()).apply(false);
     Backend store =
         new Backend(
@@ -80,6 +77,13 @@ public final class Drill {
             new SavedSecrets(memory.secrets(), recovery.backup()));
     bootstrap.register(Backend.class, InstanceSupplier.of(store));
     return new Drill(recovery, store);
+  }
+
+  /** Creates an empty store in memory, which no property of the application affects. */
+  public static Backend createMemoryStore() {
+    ConfigurableEnvironment nothingElse = new AbstractEnvironment() {};
+    nothingElse.getPropertySources().addFirst(new MapPropertySource(NAME, IN_MEMORY));
+    return Backend.create(nothingElse);
   }
 
   /** Lets the option for the copy override variables. Returns notes that the verdict repeats. */
