@@ -67,30 +67,6 @@ public record RotationPlanner(
   private static final String UNCHECKED =
       "the step was not checked, so a unique index may accept duplicates. Keep writes to its columns paused until the re-encryption is complete with the new key and no row has failed";
 
-  /** For a keyset whose keys all work. */
-  public RotationPlanner(
-      KeysetTemplate template,
-      RotationPolicy policy,
-      boolean breaksOutputs,
-      PromotionRule rule,
-      KeysetMetadata metadata,
-      DocumentSize size,
-      Instant storeNow,
-      ClockTrust trust) {
-    this(
-        template,
-        policy,
-        breaksOutputs,
-        rule,
-        metadata,
-        size,
-        storeNow,
-        trust,
-        Set.of(),
-        Staging.NONE,
-        /* spareFollows= */ false);
-  }
-
   /**
    * The step that is due first. A promotion that is due precedes the end of another key, which may
    * fail for a long time.

@@ -362,7 +362,10 @@ class RotationPlannerTests {
             keys,
             new DocumentSize(100, 1000),
             storeNow,
-            trust)
+            trust,
+            Set.of(),
+            Staging.NONE,
+            /* spareFollows= */ false)
         .next(operations, Set.of())
         .shown();
   }
