@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -109,7 +110,7 @@ class ForeignKeysetEndpointTests {
     context.refresh();
     RotationOperations operations =
         new RotationOperations(
-            new ProblemList(List.of(service)),
+            new ProblemList(List.of(service), UnaryOperator.identity()),
             keyset -> List.of(),
             service,
             mock(RotatingSecrets.class),

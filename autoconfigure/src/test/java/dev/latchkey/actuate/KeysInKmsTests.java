@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,7 +153,7 @@ class KeysInKmsTests {
         Map.of(),
         List.of(),
         Map.of(),
-        new ProblemList(List.of(rotation)).current(),
+        new ProblemList(List.of(rotation), UnaryOperator.identity()).current(),
         null,
         null,
         List.of());
@@ -164,7 +165,7 @@ class KeysInKmsTests {
             mock(RotatingSecrets.class),
             mock(RotatingCertificates.class),
             Optional::empty,
-            new ProblemList(List.of(rotation)))
+            new ProblemList(List.of(rotation), UnaryOperator.identity()))
         .health()
         .getDetails()
         .toString();

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
@@ -110,7 +111,7 @@ final class OneListTests {
           built.incrementAndGet();
           return List.of();
         };
-    new AttentionMetrics(new ProblemList(List.of(source))).bindTo(meters);
+    new AttentionMetrics(new ProblemList(List.of(source), UnaryOperator.identity())).bindTo(meters);
 
     for (int scrape = 1; scrape <= 2; scrape++) {
       assertThat(meters.get("latchkey.attention").gauges()).map(Gauge::value).hasSize(3);

@@ -13,6 +13,7 @@ import dev.latchkey.store.Backend;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -41,7 +42,7 @@ final class WrongClockTests {
             context -> {
               RotationService status = context.getBean(RotationService.class);
 
-              assertThat(new ProblemList(List.of(status)).current())
+              assertThat(new ProblemList(List.of(status), UnaryOperator.identity()).current())
                   .map(Problem::asText)
                   .singleElement()
                   .asString()

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
@@ -41,7 +42,7 @@ class RotationHealthIndicatorTests {
                   secrets,
                   RotatingCertificates.NONE,
                   () -> Optional.of("Replace the token"),
-                  new ProblemList(List.of(rotation, secrets)))
+                  new ProblemList(List.of(rotation, secrets), UnaryOperator.identity()))
               .health();
 
       assertThat(health.getStatus()).isEqualTo(Status.UP);

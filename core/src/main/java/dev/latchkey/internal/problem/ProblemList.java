@@ -24,10 +24,6 @@ public final class ProblemList {
   private final UnaryOperator<Problem> wording;
   private final List<Consumer<List<Problem>>> listeners = new CopyOnWriteArrayList<>();
 
-  public ProblemList(Collection<? extends ProblemSource> sources) {
-    this(sources, UnaryOperator.identity());
-  }
-
   /**
    * A list whose advice fits the application.
    *

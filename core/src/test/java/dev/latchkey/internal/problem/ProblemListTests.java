@@ -3,6 +3,7 @@ package dev.latchkey.internal.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class ProblemListTests {
@@ -14,7 +15,7 @@ class ProblemListTests {
     Problem warning = ProblemKind.warning("disk-slow").of("the disk is slow").act("Replace it.");
     ProblemSource source = () -> List.of(warning, paused, critical);
 
-    assertThat(new ProblemList(List.of(source)).current())
+    assertThat(new ProblemList(List.of(source), UnaryOperator.identity()).current())
         .containsExactly(critical, paused, warning);
   }
 
@@ -25,9 +26,9 @@ class ProblemListTests {
     Problem data = ProblemKind.COMPROMISED_DATA.of("c").act("Move it.");
 
     assertThat(
-            new ProblemList(List.<ProblemSource>of(() -> List.of(data, backup, active))).current())
+            new ProblemList(List.<ProblemSource>of(() -> List.of(data, backup, active)), UnaryOperator.identity()).current())
         .containsExactly(active, backup, data);
-    assertThat(new ProblemList(List.<ProblemSource>of(() -> List.of(active, data))).current())
+    assertThat(new ProblemList(List.<ProblemSource>of(() -> List.of(active, data)), UnaryOperator.identity()).current())
         .containsExactly(data, active);
   }
 }

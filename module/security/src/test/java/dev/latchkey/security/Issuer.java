@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of an application that signs tokens. The test refreshes it. */
@@ -79,7 +80,7 @@ final class Issuer {
 
   List<String> attention() {
     RotationService status = new RotationService(registry, List.of(owner), () -> "test");
-    ProblemList problems = new ProblemList(List.of(status));
+    ProblemList problems = new ProblemList(List.of(status), UnaryOperator.identity());
     Clock clock = Clock.systemUTC();
     try (Followers followers = new Followers(clock)) {
       RotatingSecrets none =

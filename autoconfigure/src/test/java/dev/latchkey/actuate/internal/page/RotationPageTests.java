@@ -36,6 +36,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class RotationPageTests {
@@ -205,7 +206,7 @@ class RotationPageTests {
         List.of(
             ProblemKind.info("step").reported("Continue."),
             ProblemKind.critical("loss").reported("Act now."));
-    List<Problem> problems = new ProblemList(List.<ProblemSource>of(() -> found)).current();
+    List<Problem> problems = new ProblemList(List.<ProblemSource>of(() -> found), UnaryOperator.identity()).current();
 
     assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
         .containsSubsequence(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -104,7 +105,7 @@ class RejectedLoginsTests {
   @Test
   void blamesTheOutageInsteadOfTheRoleOnceTheLeaseHasExpired() {
     open(Kind.LEASE);
-    ProblemList problems = new ProblemList(List.<ProblemSource>of(follower::problems));
+    ProblemList problems = new ProblemList(List.<ProblemSource>of(follower::problems), UnaryOperator.identity());
     source.isCutOff();
     rejectForSeconds(3);
     assertThat(problems.current())

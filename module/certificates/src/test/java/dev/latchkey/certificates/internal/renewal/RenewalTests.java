@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +143,7 @@ class RenewalTests {
             List.of(issuers),
             renewal,
             events::add);
-    ProblemList problems = new ProblemList(List.<ProblemSource>of(bundle::problems));
+    ProblemList problems = new ProblemList(List.<ProblemSource>of(bundle::problems), UnaryOperator.identity());
     String end = TimeText.of(first.notAfter());
     authority.down = true;
 
