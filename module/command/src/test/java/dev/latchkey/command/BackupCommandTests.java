@@ -55,7 +55,9 @@ class BackupCommandTests {
             List.of(new Backup.Keyset(KeysetSnapshot.of(keys, 1, Instant.EPOCH), Map.of())),
             Map.of(
                 "secret/shop",
-                Map.of("password", CANARY, "port", 5432, "rate", new BigDecimal("1.10"))));
+                Map.of("password", CANARY, "port", 5432, "rate", new BigDecimal("1.10"))),
+            Map.of(),
+            List.of());
     file =
         Files.write(
             directory.resolve("shop.backup"),
@@ -216,7 +218,9 @@ class BackupCommandTests {
             Instant.EPOCH,
             "shop",
             List.of(),
-            Map.of("secret/shop", Map.of("password", "older", "port", 6543)));
+            Map.of("secret/shop", Map.of("password", "older", "port", 6543)),
+            Map.of(),
+            List.of());
     Files.write(file, BackupKey.parsePublic(Files.readString(publicKey), "key").seal(other));
 
     Run kept = recover("--apply");

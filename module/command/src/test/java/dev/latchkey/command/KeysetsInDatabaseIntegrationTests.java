@@ -245,7 +245,9 @@ class KeysetsInDatabaseIntegrationTests {
                     Instant.EPOCH,
                     "shop",
                     keysets,
-                    Map.of("secret/db", Map.of("password", PASSWORD, "port", 5432))));
+                    Map.of("secret/db", Map.of("password", PASSWORD, "port", 5432)),
+                    Map.of(),
+                    List.of()));
     Files.write(home.resolve("shop.backup"), bytes);
     digest = BackupKey.digest(bytes);
   }

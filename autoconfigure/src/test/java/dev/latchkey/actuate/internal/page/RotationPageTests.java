@@ -217,17 +217,18 @@ class RotationPageTests {
   void showsTheModeThePlaintextRowsAndTheNextStepOfEachUnfinishedColumn() {
     List<ColumnStatus> columns =
         List.of(
-            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null),
+            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null, null),
             new ColumnStatus(
                 "rows of a.c",
                 Mode.ACCEPT,
                 new Count(12, NOW, false),
                 Text.of("Encrypt them."),
-                Request.reencrypt()),
+                Request.reencrypt(),
+                null),
             new ColumnStatus(
-                "rows of a.d", Mode.REFUSE, new Count(3, NOW, true), Text.of("Repair them."), null),
+                "rows of a.d", Mode.REFUSE, new Count(3, NOW, true), Text.of("Repair them."), null, null),
             new ColumnStatus(
-                "rows of a.e", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null));
+                "rows of a.e", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null, null));
 
     assertThat(pageWith(KeysetNotes.ofColumns(columns)))
         .containsSubsequence(

@@ -24,15 +24,6 @@ public record Backup(
     Map<String, Map<Long, Map<String, @Nullable Object>>> versions,
     List<String> leftOut) {
 
-  /** A backup without pinned versions and omissions. */
-  public Backup(
-      Instant createdAt,
-      @Nullable String owner,
-      List<Keyset> keysets,
-      Map<String, Map<String, @Nullable Object>> secrets) {
-    this(createdAt, owner, keysets, secrets, Map.of(), List.of());
-  }
-
   /**
    * One keyset.
    *

@@ -22,12 +22,6 @@ public record ColumnStatus(
     @Nullable Request request,
     @Nullable String converter) {
 
-  /** The status of a column that no converter has written. */
-  public ColumnStatus(
-      String data, Mode mode, @Nullable Count plaintext, Text nextStep, @Nullable Request request) {
-    this(data, mode, plaintext, nextStep, request, /* converter= */ null);
-  }
-
   /** Whether the column refuses plaintext, and is not known to have any. */
   public boolean isFinished() {
     return mode == Mode.REFUSE && (plaintext == null || plaintext.rows() == 0);

@@ -86,6 +86,6 @@ class WayBackTests {
   }
 
   private static ColumnStatus column(String data, Mode mode) {
-    return new ColumnStatus(data, mode, null, Text.of("Encrypt the column."), null);
+    return new ColumnStatus(data, mode, null, Text.of("Encrypt the column."), null, null);
   }
 }
