@@ -82,17 +82,6 @@ public final class FormerCipher {
     this(name, instances, new FormerCipher(name, instances, /* background= */ null));
   }
 
-  /** Wraps two methods that all threads can share. */
-  FormerCipher(
-      String name,
-      Function<@Nullable Object, @Nullable Object> encrypt,
-      Function<@Nullable String, @Nullable Object> decrypt) {
-    this(
-        name,
-        new ConverterInstances(
-            () -> new Instance(encrypt, decrypt), () -> new Instance(encrypt, decrypt)));
-  }
-
   private FormerCipher(
       String name, ConverterInstances instances, @Nullable FormerCipher background) {
     this.name = name;

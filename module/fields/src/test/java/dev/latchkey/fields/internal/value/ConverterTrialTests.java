@@ -95,6 +95,6 @@ class ConverterTrialTests {
     Context column = Context.of(ciphers.keys(RotatingKeyset.ID.name()), "customer", "iban");
     return ciphers
         .<T>cipher("customer.iban", type, List.of(column), Conventions.JDBC, Plaintext.ACCEPT)
-        .withFormer(new FormerCipher("Old", value -> "unused", decrypt));
+        .withFormer(OldCipher.converter("Old", value -> "unused", decrypt));
   }
 }

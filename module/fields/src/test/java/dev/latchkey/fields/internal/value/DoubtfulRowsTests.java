@@ -83,7 +83,7 @@ class DoubtfulRowsTests {
             .mapToObj(id -> (hasOtherKey.test(id) ? other : own).encrypt(value.apply(id)))
             .toList();
     ValueCipher<String> column =
-        OldCipher.column(new FormerCipher("Old", own::encrypt, own::decrypt));
+        OldCipher.column(OldCipher.converter("Old", own::encrypt, own::decrypt));
     List<Integer> left = ids(id -> true);
     for (int run = 0; run < 3; run++) {
       DoubtfulRows rows = new DoubtfulRows(column);

@@ -23,7 +23,7 @@ class FormerCipherTests {
   void refusesTwoDifferentReadings() {
     AtomicInteger calls = new AtomicInteger();
     FormerCipher racing =
-        new FormerCipher(
+        OldCipher.converter(
             "Old",
             own::encrypt,
             stored -> calls.getAndIncrement() == 0 ? "neighbor" : own.decrypt(stored));
@@ -51,7 +51,7 @@ class FormerCipherTests {
   @CsvSource({"'',''", "enc:,enc:", "v2:,v1:", "{aes},{aes}"})
   void takesConfirmedPlaintextButNoCiphertextOfAnotherKey(String prefix, String otherPrefix) {
     FormerCipher converter =
-        new FormerCipher(
+        OldCipher.converter(
             "Old", value -> prefix + own.encrypt(value), stored -> own.tolerate(stored, prefix));
     ValueCipher<String> column = OldCipher.column(converter);
     assertThatThrownBy(() -> column.fromText("Anna"))
@@ -80,7 +80,7 @@ class FormerCipherTests {
   @Test
   void takesConfirmedPlaintextOfAnotherType() {
     FormerCipher converter =
-        new FormerCipher("Old", own::encrypt, stored -> LocalDate.parse(own.tolerate(stored, "")));
+        OldCipher.converter("Old", own::encrypt, stored -> LocalDate.parse(own.tolerate(stored, "")));
     converter.acceptUnchanged();
 
     assertThat(OldCipher.column(LocalDate.class, converter).fromText("1999-12-31"))
@@ -90,7 +90,7 @@ class FormerCipherTests {
   @Test
   void takesOnlyTextThatComesBackExactly() {
     FormerCipher converter =
-        new FormerCipher("Old", own::encrypt, stored -> own.tolerate(stored, "").strip());
+        OldCipher.converter("Old", own::encrypt, stored -> own.tolerate(stored, "").strip());
     converter.acceptUnchanged();
 
     assertThatThrownBy(() -> OldCipher.column(converter).fromText(" text with a margin "))
@@ -99,7 +99,7 @@ class FormerCipherTests {
 
   @Test
   void refusesTheConfirmationIfTheConverterDoesNotEncrypt() {
-    FormerCipher converter = new FormerCipher("Old", value -> value, stored -> stored);
+    FormerCipher converter = OldCipher.converter("Old", value -> value, stored -> stored);
     converter.acceptUnchanged();
     ConverterTrial trial = new ConverterTrial(OldCipher.column(converter), converter);
 
@@ -109,7 +109,7 @@ class FormerCipherTests {
 
   @Test
   void storesNullForAConverterThatReadsIt() {
-    FormerCipher converter = new FormerCipher("Old", value -> "none", stored -> null);
+    FormerCipher converter = OldCipher.converter("Old", value -> "none", stored -> null);
 
     assertThat(converter.readsAsNull(" ")).isTrue();
     assertThat(converter.readsAsNull("none")).isFalse();

@@ -467,7 +467,7 @@ class IgnoredFieldsTests {
   @Test
   void passesDataThatItCannotStoreToAConverter() {
     FormerCipher keeping =
-        new FormerCipher("Old", it -> (String) ((Untyped) it).other, Untyped::of);
+        OldCipher.converter("Old", it -> (String) ((Untyped) it).other, Untyped::of);
     Untyped value = Untyped.of(SECRET);
 
     assertThat(column(value, Plaintext.WRITE).withFormer(keeping).toText(value)).isEqualTo(SECRET);
@@ -651,7 +651,7 @@ class IgnoredFieldsTests {
   void noticesTheDefaultOfAConverterAlthoughItsIgnoredFieldVaries() {
     String old = new String(OLD_TEXT, UTF_8);
     FormerCipher swallowing =
-        new FormerCipher(
+        OldCipher.converter(
             "Old",
             any -> old,
             text -> {
@@ -734,10 +734,10 @@ class IgnoredFieldsTests {
     Login login = new Login("ann", SECRET);
     JsonMapper json = JsonMapper.shared();
     FormerCipher dropping =
-        new FormerCipher(
+        OldCipher.converter(
             "Json", json::writeValueAsString, text -> json.readValue(text, Login.class));
     FormerCipher keeping =
-        new FormerCipher(
+        OldCipher.converter(
             "Colon", value -> ((Login) value).password(), password -> new Login("ann", password));
     ValueCipher<Object> writing = column(login, Plaintext.WRITE);
     byte[] ciphertext = column(login, Plaintext.REFUSE).toText(login).getBytes(UTF_8);
@@ -756,7 +756,7 @@ class IgnoredFieldsTests {
   private Object afterRun(Object value) {
     String old = new String(OLD_TEXT, UTF_8);
     FormerCipher converter =
-        new FormerCipher("Old", any -> old, text -> old.equals(text) ? value : null);
+        OldCipher.converter("Old", any -> old, text -> old.equals(text) ? value : null);
     byte[] moved =
         column(value, Plaintext.ACCEPT).withFormer(converter).reencryption(OLD_TEXT, TEXT).get();
     return column(value, Plaintext.REFUSE).read(moved, TEXT);

@@ -21,7 +21,7 @@ class NullTextsTests {
   void takesOnlyTheTextOfTheCurrentTenantForNull() {
     AtomicReference<String> tenant = new AtomicReference<>();
     FormerCipher converter =
-        new FormerCipher(
+        OldCipher.converter(
             "Old",
             value -> tenant.get().concat(":" + value),
             stored -> stored.equals(tenant.get() + ":value") ? "value" : null);
@@ -39,7 +39,7 @@ class NullTextsTests {
   @Test
   void stopsAskingAConverterThatDoesNotEncryptNull() {
     AtomicInteger calls = new AtomicInteger();
-    FormerCipher converter = new FormerCipher("Old", value -> null, it -> calls.incrementAndGet());
+    FormerCipher converter = OldCipher.converter("Old", value -> null, it -> calls.incrementAndGet());
     assertThat(converter.standsForNull("first")).isFalse();
     calls.set(0);
 
@@ -88,7 +88,7 @@ class NullTextsTests {
   }
 
   private static FormerCipher hidingFailures(OldCipher cipher, Function<String, Object> parser) {
-    return new FormerCipher(
+    return OldCipher.converter(
         "Old",
         value -> cipher.encrypt(String.valueOf(value)),
         stored -> {

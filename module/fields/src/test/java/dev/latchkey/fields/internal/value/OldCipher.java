@@ -1,6 +1,7 @@
 package dev.latchkey.fields.internal.value;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.value.ConverterInstances.Instance;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -9,10 +10,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * AES with a vector before each ciphertext, in Base64. Its texts are the same in every test run.
@@ -28,6 +31,17 @@ final class OldCipher {
     this.mode = mode;
     this.charset = Charset.forName(charset);
     this.key = new SecretKeySpec(ByteBuffer.allocate(16).putInt(key).array(), "AES");
+  }
+
+  /** Wraps two methods that all threads can share. */
+  static FormerCipher converter(
+      String name,
+      Function<@Nullable Object, @Nullable Object> encrypt,
+      Function<@Nullable String, @Nullable Object> decrypt) {
+    return new FormerCipher(
+        name,
+        new ConverterInstances(
+            () -> new Instance(encrypt, decrypt), () -> new Instance(encrypt, decrypt)));
   }
 
   /** The cipher with which a run reads a column of text in the mode accept. */

@@ -20,7 +20,7 @@ class PlainFormTests {
       ColumnCiphers.of(new RotatingKeyset("AES256_GCM").registry());
   private final OldCipher old = new OldCipher("GCM", "UTF-8", 1);
   private final FormerCipher converter =
-      new FormerCipher(
+      OldCipher.converter(
           "Old",
           value -> value == null ? "" : old.encrypt(value),
           stored -> stored.isEmpty() ? null : old.decrypt(stored));

@@ -37,7 +37,7 @@ class StoredValuesTests {
 
   @Test
   void namesTheConverterThatWroteWhatIsNotACiphertext() {
-    FormerCipher converter = new FormerCipher("Old", old::encrypt, old::decrypt);
+    FormerCipher converter = OldCipher.converter("Old", old::encrypt, old::decrypt);
     StoredValues values = StoredValues.of(column(Plaintext.ACCEPT).withFormer(converter), TEXT);
 
     assertThat(values.foreignWriter()).hasValue("Old");
@@ -87,7 +87,7 @@ class StoredValuesTests {
             /* setup= */ null,
             /* hasReplicas= */ false);
     FormerCipher converter =
-        new FormerCipher("Old", old::encrypt, text -> isTenant.get() ? old.decrypt(text) : null);
+        OldCipher.converter("Old", old::encrypt, text -> isTenant.get() ? old.decrypt(text) : null);
     Reencryptor job =
         StoredValues.of(column(Plaintext.ACCEPT).withFormer(converter), TEXT).on(route);
 
