@@ -18,10 +18,6 @@ final class SecurityBeans {
   private final KeysetRegistry keysets;
   private final @Nullable Duration clockSkew;
 
-  SecurityBeans(KeysetRegistry keysets) {
-    this(keysets, null);
-  }
-
   SecurityBeans(KeysetRegistry keysets, @Nullable Duration clockSkew) {
     this.keysets = keysets;
     this.clockSkew = clockSkew;

@@ -198,7 +198,7 @@ class HsmKeysIntegrationTests {
 
   private Issuer started(String template) {
     TokenSettings token =
-        new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()));
+        new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()), 8);
     return new Issuer(
             Issuer.local(template, POLICY).creatingKeysInKms(),
             store,

@@ -43,13 +43,13 @@ class JwtDecoderTests {
   private static final String KEYSET = RotatingKeyset.ID.name();
 
   private final RotatingKeyset keys = new RotatingKeyset("JWT_ES256");
-  private final SecurityBeans beans = new SecurityBeans(keys.registry());
+  private final SecurityBeans beans = new SecurityBeans(keys.registry(), null);
   private final NimbusJwtDecoder decoder = beans.decoder(KEYSET);
   private final JWKSource<SecurityContext> source = beans.source(KEYSET);
 
   @Test
   void knowsTheSpareBeforeItSigns() {
-    JwtDecoder behind = new SecurityBeans(keys.behind()).decoder(KEYSET);
+    JwtDecoder behind = new SecurityBeans(keys.behind(), null).decoder(KEYSET);
 
     keys.rotate();
 
@@ -99,7 +99,7 @@ class JwtDecoderTests {
         new KeysetSnapshot(
             owned.metadata(), TinkKeys.publicHalf(owned.handle()), 1, owned.createdAt()));
 
-    assertThat(new SecurityBeans(registry).decoder(KEYSET).decode(token(beans.encoder(KEYSET))))
+    assertThat(new SecurityBeans(registry, null).decoder(KEYSET).decode(token(beans.encoder(KEYSET))))
         .isNotNull();
   }
 
@@ -115,7 +115,7 @@ class JwtDecoderTests {
 
   @Test
   void triesAgainWhenAnUnknownKeyWasFetched() {
-    SecurityBeans behind = new SecurityBeans(keys.behind());
+    SecurityBeans behind = new SecurityBeans(keys.behind(), null);
     KeysetRegistry registry = keys.behind();
     keys.rotate();
     keys.rotate();
@@ -128,13 +128,13 @@ class JwtDecoderTests {
 
     assertThatExceptionOfType(BadJwtException.class)
         .isThrownBy(() -> behind.decoder(KEYSET).decode(token));
-    assertThat(new SecurityBeans(registry).decoder(KEYSET).decode(token)).isNotNull();
+    assertThat(new SecurityBeans(registry, null).decoder(KEYSET).decode(token)).isNotNull();
   }
 
   @Test
   void reportsAnExpiredTokenAsSpringsDecoderDoes() {
     for (String template : List.of("JWT_ES256", "JWT_HS256")) {
-      SecurityBeans expiring = new SecurityBeans(new RotatingKeyset(template).registry());
+      SecurityBeans expiring = new SecurityBeans(new RotatingKeyset(template).registry(), null);
       boolean mac = template.equals("JWT_HS256");
       Jwt token =
           (mac ? expiring.macEncoder(KEYSET) : expiring.encoder(KEYSET))
@@ -151,7 +151,7 @@ class JwtDecoderTests {
   @Test
   void authenticatesWithASharedSecret() {
     RotatingKeyset secrets = new RotatingKeyset("JWT_HS256");
-    SecurityBeans macs = new SecurityBeans(secrets.registry());
+    SecurityBeans macs = new SecurityBeans(secrets.registry(), null);
     Jwt token =
         macs.macEncoder(KEYSET)
             .encode(
@@ -167,7 +167,7 @@ class JwtDecoderTests {
     assertThat(token.getHeaders()).containsEntry("alg", MacAlgorithm.HS256);
     assertThat(macs.decoder(KEYSET).decode(token.getTokenValue()).getSubject()).isEqualTo("a");
     JwtDecoder other =
-        new SecurityBeans(new RotatingKeyset("JWT_HS256").registry()).decoder(KEYSET);
+        new SecurityBeans(new RotatingKeyset("JWT_HS256").registry(), null).decoder(KEYSET);
     assertThatExceptionOfType(BadJwtException.class)
         .isThrownBy(() -> other.decode(token.getTokenValue()));
     assertThatExceptionOfType(BadJwtException.class)
@@ -176,7 +176,7 @@ class JwtDecoderTests {
 
   @Test
   void explainsWhyATokenIsNeverValid() {
-    SecurityBeans macs = new SecurityBeans(new RotatingKeyset("JWT_HS256").registry());
+    SecurityBeans macs = new SecurityBeans(new RotatingKeyset("JWT_HS256").registry(), null);
     Instant now = Instant.now();
     String token =
         macs.macEncoder(KEYSET)
@@ -199,7 +199,7 @@ class JwtDecoderTests {
 
     assertThat(
             Takeovers.subject(
-                token(new SecurityBeans(raw.registry()).encoder(KEYSET)), cached.getKeys()))
+                token(new SecurityBeans(raw.registry(), null).encoder(KEYSET)), cached.getKeys()))
         .isEqualTo("a");
   }
 

@@ -38,10 +38,6 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
    * @param keyId ID, ARN or alias of the keys, with placeholders for owner and keyset
    * @param sharedKey whether several keysets may use the same key
    */
-  public AwsKeyEncryptionKeys(Supplier<KmsClient> client, String keyId, boolean sharedKey) {
-    this(client, keyId, sharedKey, Clock.systemUTC());
-  }
-
   public AwsKeyEncryptionKeys(
       Supplier<KmsClient> client, String keyId, boolean sharedKey, Clock clock) {
     super(TYPE);

@@ -21,6 +21,7 @@ import dev.latchkey.test.internal.aws.IamEvaluation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +63,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   private static KmsClient client;
 
   private final KeyEncryptionKeys keys =
-      new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false);
+      new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC());
 
   @BeforeAll
   static void start() {
@@ -120,7 +121,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   @Test
   void keepsAnOldKeyUntilAllKeysetsThatShareItAreRewrapped() throws GeneralSecurityException {
     KeysetId tokens = new KeysetId("shop", "tokens");
-    KeyEncryptionKeys shared = new AwsKeyEncryptionKeys(() -> client, "alias/for-all", true);
+    KeyEncryptionKeys shared = new AwsKeyEncryptionKeys(() -> client, "alias/for-all", true, Clock.systemUTC());
     alias("alias/for-all");
     byte[] wrapped = shared.forKeyset(ORDERS).encrypt(KEYSET, BOUND);
     shared.forKeyset(tokens).encrypt(KEYSET, BOUND);
@@ -141,7 +142,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   void looksForAnOldKeyInTheConfiguredAccount() {
     KeyMetadata old = client.createKey().keyMetadata();
     String alias = old.arn().replaceFirst("key/.*", "alias/elsewhere");
-    KeyEncryptionKeys elsewhere = new AwsKeyEncryptionKeys(() -> client, alias, false);
+    KeyEncryptionKeys elsewhere = new AwsKeyEncryptionKeys(() -> client, alias, false, Clock.systemUTC());
     REQUESTS.clear();
 
     assertThatThrownBy(() -> elsewhere.end(ORDERS, old.keyId(), false))
@@ -254,7 +255,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   void opensWithTheOldKeyAfterTheAliasMoved() throws GeneralSecurityException {
     alias("alias/moving/shop/orders");
     Aead key =
-        new AwsKeyEncryptionKeys(() -> client, "alias/moving/{owner}/{keyset}", false)
+        new AwsKeyEncryptionKeys(() -> client, "alias/moving/{owner}/{keyset}", false, Clock.systemUTC())
             .forKeyset(ORDERS);
     byte[] wrapped = key.encrypt(KEYSET, BOUND);
 
@@ -281,7 +282,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
 
   @Test
   void refusesOneKeyForTwoKeysetsUnlessAllowed() {
-    KeyEncryptionKeys separate = new AwsKeyEncryptionKeys(() -> client, "alias/shared", false);
+    KeyEncryptionKeys separate = new AwsKeyEncryptionKeys(() -> client, "alias/shared", false, Clock.systemUTC());
     separate.forKeyset(ORDERS);
     separate.forKeyset(ORDERS);
 

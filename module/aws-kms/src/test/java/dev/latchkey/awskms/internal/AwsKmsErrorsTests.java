@@ -12,6 +12,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -154,7 +155,7 @@ class AwsKmsErrorsTests {
     kms.answers(200, Map.of("KeyMetadata", Map.of("KeyState", "PendingReplicaDeletion")));
 
     try (KmsClient client = client()) {
-      KeyEncryptionKeys keys = new AwsKeyEncryptionKeys(() -> client, KEY, false);
+      KeyEncryptionKeys keys = new AwsKeyEncryptionKeys(() -> client, KEY, false, Clock.systemUTC());
       assertThatThrownBy(() -> keys.end(ORDERS, "mrk-1", false))
           .hasMessage("KMS key mrk-1 is scheduled for deletion after its replicas")
           .isInstanceOfSatisfying(
@@ -185,7 +186,7 @@ class AwsKmsErrorsTests {
 
   private LatchkeyException refusal(String keyId, Use use) {
     try (KmsClient client = client()) {
-      Aead key = new AwsKeyEncryptionKeys(() -> client, keyId, false).forKeyset(ORDERS);
+      Aead key = new AwsKeyEncryptionKeys(() -> client, keyId, false, Clock.systemUTC()).forKeyset(ORDERS);
       return catchThrowableOfType(LatchkeyException.class, () -> use.of(key));
     }
   }

@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -63,7 +64,7 @@ class AwsKmsTests {
     jul.setLevel(java.util.logging.Level.FINE);
     SLF4JBridgeHandler.install();
     try (KmsClient client = AwsKms.create(Optional.of("eu-central-1"), Optional.of(kms.uri()))) {
-      new AwsKeyEncryptionKeys(() -> client, "alias/orders", false)
+      new AwsKeyEncryptionKeys(() -> client, "alias/orders", false, Clock.systemUTC())
           .forKeyset(new KeysetId("shop", "orders"))
           .encrypt(new byte[1], new byte[0]);
     } finally {

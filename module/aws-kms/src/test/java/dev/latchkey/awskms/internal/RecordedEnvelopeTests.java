@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.crypto.tink.subtle.Bytes;
 import dev.latchkey.key.KeysetId;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class RecordedEnvelopeTests {
       kms.answers(200, Map.of("Plaintext", Base64.getEncoder().encodeToString(dataKey)));
 
       byte[] keyset =
-          new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false)
+          new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC())
               .forKeyset(new KeysetId("shop", "orders"))
               .decrypt(
                   Bytes.concat(HEADER.getBytes(UTF_8), Base64.getDecoder().decode(SEALED)),

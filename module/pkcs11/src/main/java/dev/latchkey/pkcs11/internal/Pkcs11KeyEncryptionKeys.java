@@ -30,10 +30,6 @@ public final class Pkcs11KeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   /**
    * @param label what the labels of the keys begin with, with placeholders for owner and keyset
    */
-  public Pkcs11KeyEncryptionKeys(TokenSettings settings, String label) {
-    this(settings, label, Clock.systemUTC());
-  }
-
   public Pkcs11KeyEncryptionKeys(TokenSettings settings, String label, Clock clock) {
     super(TYPE);
     this.settings = settings;

@@ -37,10 +37,6 @@ final class Token {
   private final Logins logins;
   private final SecretKeyGenerator secretKeys;
 
-  Token(TokenSettings settings) {
-    this(settings, Clock.systemUTC());
-  }
-
   Token(TokenSettings settings, Clock clock) {
     this.settings = settings;
     this.logins = new Logins(settings, clock);

@@ -16,8 +16,6 @@ import java.util.List;
  */
 public record TokenSettings(Path library, String slot, Pin pin, int maxConcurrentSignatures) {
 
-  private static final int DEFAULT_CONCURRENT_SIGNATURES = 8;
-
   /** Keys that never leave the token, and are stored there as they are generated. */
   private static final String TEMPLATE =
       """
@@ -56,10 +54,6 @@ public record TokenSettings(Path library, String slot, Pin pin, int maxConcurren
         CKA_DECRYPT = true
       }
       """;
-
-  public TokenSettings(Path library, String slot, Pin pin) {
-    this(library, slot, pin, DEFAULT_CONCURRENT_SIGNATURES);
-  }
 
   /** The configuration of the provider that all keys share. */
   String sharedProvider() {

@@ -10,6 +10,7 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -53,8 +54,9 @@ class ConcurrentKeysetsIntegrationTests {
   private void rotateRepeatedly(KeysetId keyset) throws GeneralSecurityException {
     KeyEncryptionKeys kms =
         new Pkcs11KeyEncryptionKeys(
-            new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile())),
-            "latchkey.{owner}.{keyset}");
+            new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()), 8),
+            "latchkey.{owner}.{keyset}",
+            Clock.systemUTC());
     kms.createIfAbsent(keyset);
     Aead wrapping = kms.forKeyset(keyset);
     SigningKeys keys = kms.signingKeys().orElseThrow();

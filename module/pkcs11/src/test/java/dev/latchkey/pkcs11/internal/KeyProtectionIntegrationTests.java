@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Provider;
 import java.security.Security;
+import java.time.Clock;
 import javax.crypto.KeyGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,7 +36,7 @@ class KeyProtectionIntegrationTests {
     generate(
             settings.generator("latchkey.shop.open.1").replace("PRIVATE = true", "PRIVATE = false"))
         .logout();
-    KeyEncryptionKeys keys = new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}");
+    KeyEncryptionKeys keys = new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}", Clock.systemUTC());
 
     for (KeysetId keyset : new KeysetId[] {OPEN, CLOSED, OPEN}) {
       assertThat(keys.newestVersion(keyset)).isPresent();
@@ -55,7 +56,7 @@ class KeyProtectionIntegrationTests {
     generate(settings.generator("latchkey.shop.closed.1"));
 
     assertThat(
-            new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}")
+            new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}", Clock.systemUTC())
                 .newestVersion(CLOSED))
         .isPresent();
 
@@ -66,11 +67,11 @@ class KeyProtectionIntegrationTests {
   void loadsALibraryWhosePathHasBackslashes() throws IOException {
     Path beside = Files.copy(hsm.library(), hsm.library().resolveSibling("C:\\nfast\\1 \"x\".so"));
 
-    assertThat(new Token(settings(beside)).<Integer>withKeys(KeyStore::size)).isZero();
+    assertThat(new Token(settings(beside), Clock.systemUTC()).<Integer>withKeys(KeyStore::size)).isZero();
   }
 
   private TokenSettings settings(Path library) {
-    return new TokenSettings(library, "slotListIndex = 0", Pin.in(hsm.pinFile()));
+    return new TokenSettings(library, "slotListIndex = 0", Pin.in(hsm.pinFile()), 8);
   }
 
   private static AuthProvider generate(String configuration)

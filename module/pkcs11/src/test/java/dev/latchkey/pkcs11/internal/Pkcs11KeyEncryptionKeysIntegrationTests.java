@@ -54,7 +54,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
 
   private final SoftHsm hsm = SoftHsm.shared();
   private final TokenSettings settings =
-      new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()));
+      new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()), 8);
 
   private final KeysetId orders = new KeysetId("shop", "orders" + NAMES.incrementAndGet());
   private final KeyEncryptionKeys keys = instance();
@@ -80,7 +80,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   }
 
   private KeyEncryptionKeys instance() {
-    return new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}");
+    return new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}", Clock.systemUTC());
   }
 
   private static byte[] wrapped(KeyEncryptionKeys keys, KeysetId keyset)
@@ -94,7 +94,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     wrapped(keys, orders);
 
     String key =
-        new Token(settings)
+        new Token(settings, Clock.systemUTC())
             .withKeys(stored -> String.valueOf(stored.getKey(labels(orders).get(0), null)));
     assertThat(key).contains("token object, sensitive, unextractable");
   }
@@ -123,7 +123,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   void opensARecordedEnvelope() throws GeneralSecurityException {
     byte[] material = new byte[32];
     Arrays.fill(material, (byte) 7);
-    new Token(settings)
+    new Token(settings, Clock.systemUTC())
         .withKeys(
             stored -> {
               stored.setKeyEntry(
@@ -190,7 +190,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     KeyEncryptionKeys other = instance();
     other.forKeyset(orders).decrypt(first, BOUND);
     String next = "latchkey.shop.%s.2".formatted(orders.name());
-    new TokenKeys(new Token(settings), settings, orders, next + ".").create(1);
+    new TokenKeys(new Token(settings, Clock.systemUTC()), settings, orders, next + ".").create(1);
     String added = labels(orders).stream().filter(it -> it.startsWith(next)).findFirst().get();
 
     assertThat(keys.newestVersion(orders)).contains(new KekVersion("pkcs11", added, null));
@@ -369,8 +369,8 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   void saysThatTwoKeysHaveTheSameLabel() {
     SoftHsm other = SoftHsm.create();
     TokenSettings twice =
-        new TokenSettings(other.library(), "slotListIndex = 0", Pin.in(other.pinFile()));
-    Token token = new Token(twice);
+        new TokenSettings(other.library(), "slotListIndex = 0", Pin.in(other.pinFile()), 8);
+    Token token = new Token(twice, Clock.systemUTC());
     token.withKeys(
         stored -> {
           for (int i = 0; i < 2; i++) {
@@ -380,7 +380,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
           return "";
         });
 
-    assertThatThrownBy(() -> new Pkcs11KeyEncryptionKeys(twice, "{keyset}").createIfAbsent(orders))
+    assertThatThrownBy(() -> new Pkcs11KeyEncryptionKeys(twice, "{keyset}", Clock.systemUTC()).createIfAbsent(orders))
         .isInstanceOfSatisfying(
             StoreUnavailableException.class,
             ex -> assertThat(ex.action()).contains("that its keys have different labels"))
@@ -447,7 +447,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   }
 
   private void create(String label, int bits) {
-    Token token = new Token(settings);
+    Token token = new Token(settings, Clock.systemUTC());
     token.withKeys(
         stored -> {
           KeyGenerator generator =
@@ -466,7 +466,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     for (int restart = 0; restart < 4; restart++) {
       TokenKeys stored =
           new TokenKeys(
-              new Token(settings), settings, orders, "latchkey.shop.%s.".formatted(orders.name()));
+              new Token(settings, Clock.systemUTC()), settings, orders, "latchkey.shop.%s.".formatted(orders.name()));
       TokenDataKeys dataKeys = new TokenDataKeys(stored.token(), stored);
       for (int i = 0; i < writes / 4; i++) {
         ivs.add(Arrays.toString(Arrays.copyOf(dataKeys.generate(BOUND).wrapped(), 12)));
@@ -477,7 +477,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
 
   private List<String> labels(KeysetId keyset) {
     String prefix = "latchkey.%s.%s.".formatted(keyset.owner(), keyset.name());
-    return new Token(settings)
+    return new Token(settings, Clock.systemUTC())
         .withKeys(
             stored ->
                 Collections.list(stored.aliases()).stream()

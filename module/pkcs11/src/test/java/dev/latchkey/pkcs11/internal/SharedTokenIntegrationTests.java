@@ -50,7 +50,7 @@ class SharedTokenIntegrationTests {
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final KeyEncryptionKeys kms =
       new Pkcs11KeyEncryptionKeys(
-          new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile())),
+          new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()), 8),
           "latchkey.{owner}.{keyset}",
           clock);
   private final SigningKeys keys = kms.signingKeys().orElseThrow();

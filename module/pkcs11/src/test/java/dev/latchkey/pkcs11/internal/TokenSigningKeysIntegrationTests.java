@@ -16,6 +16,7 @@ import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.SigningKeysContract;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.security.Signature;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
 
   private final SoftHsm hsm = SoftHsm.shared();
   private final TokenSettings settings =
-      new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()));
+      new TokenSettings(hsm.library(), "slotListIndex = 0", Pin.in(hsm.pinFile()), 8);
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final KeysetId tokens = new KeysetId("shop", "t" + UUID.randomUUID());
   private final KeyEncryptionKeys kms = instance();
@@ -77,7 +78,7 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
   void createsAKeyThatCannotLeaveTheTokenAndThatAnotherInstanceFinds() {
     SigningKey key = keys().create(tokens, ES256);
 
-    String stored = new Token(settings).withKeys(all -> "" + all.getKey(key.reference(), null));
+    String stored = new Token(settings, Clock.systemUTC()).withKeys(all -> "" + all.getKey(key.reference(), null));
     assertThat(stored).contains("token object, sensitive, unextractable");
     SigningKeys other = instance().signingKeys().orElseThrow();
     assertThat(other.sign(tokens, key, MESSAGE)).isNotEmpty();

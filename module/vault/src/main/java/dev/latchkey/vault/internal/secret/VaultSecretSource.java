@@ -40,10 +40,6 @@ public final class VaultSecretSource implements SecretSource {
 
   private final MetadataChecks checks;
 
-  public VaultSecretSource(VaultConnection connection) {
-    this(connection, PutCommand.PLAIN);
-  }
-
   /**
    * @param put is advised for a missing field
    */

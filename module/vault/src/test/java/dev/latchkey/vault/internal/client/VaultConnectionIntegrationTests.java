@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
@@ -50,7 +51,7 @@ final class VaultConnectionIntegrationTests {
     }
     try (RecordingProxy proxy = RecordingProxy.before(server);
         VaultConnection connection = VaultTestConnection.to(proxy.uri(), server.rootToken())) {
-      VaultSecretSource source = new VaultSecretSource(connection);
+      VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
 
       inParallel(
           IntStream.range(0, 20)
@@ -68,7 +69,7 @@ final class VaultConnectionIntegrationTests {
     try (BaoServer silent = BaoServer.start();
         VaultConnection connection =
             VaultTestConnection.withShortTimeouts(silent.uri(), silent.rootToken())) {
-      VaultSecretSource source = new VaultSecretSource(connection);
+      VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
       silent.pause();
 
       assertTimeout(
@@ -108,7 +109,7 @@ final class VaultConnectionIntegrationTests {
   void keepsNoThreadWhenConcurrentRequestsAreDone() throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     try (VaultConnection connection = VaultTestConnection.root(server)) {
-      VaultSecretSource source = new VaultSecretSource(connection);
+      VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
       inParallel(
           IntStream.range(0, 16)
               .<Callable<?>>mapToObj(i -> () -> source.read("secret/none/" + i, null))
@@ -141,7 +142,7 @@ final class VaultConnectionIntegrationTests {
                   """
                       .formatted(mount, transit)));
       VaultKeysetStore store = new VaultKeysetStore(connection, mount, "latchkey");
-      VaultSecretSource source = new VaultSecretSource(connection);
+      VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
       TransitKeyEncryptionKeys keys = new TransitKeyEncryptionKeys(connection, transit);
       assertThat(proxy.requests()).isEmpty();
 
@@ -186,7 +187,7 @@ final class VaultConnectionIntegrationTests {
     VaultSecretSource source =
         new VaultSecretSource(
             VaultConnection.to(
-                VaultTestConnection.settings(server.uri()), VaultTestConnection.tokenFile(file)));
+                VaultTestConnection.settings(server.uri()), VaultTestConnection.tokenFile(file)), PutCommand.PLAIN);
     assertThat(source.read(mount + "/a", null)).isEmpty();
 
     server.post("auth/token/revoke", Map.of("token", first));

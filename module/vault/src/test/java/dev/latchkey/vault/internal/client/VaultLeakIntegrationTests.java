@@ -16,6 +16,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
 import dev.latchkey.vault.internal.keyset.VaultKeysetStore;
@@ -107,7 +108,7 @@ final class VaultLeakIntegrationTests {
       VaultConnection connection = VaultTestConnection.to(server.uri(), token);
       String ciphertext = use(connection);
 
-      attempt(exceptions, () -> new VaultSecretSource(connection).read("secret/denied", null));
+      attempt(exceptions, () -> new VaultSecretSource(connection, PutCommand.PLAIN).read("secret/denied", null));
       server.post("auth/token/revoke", Map.of("token", token));
       attempt(exceptions, () -> use(connection));
       VaultConnection other =
@@ -227,7 +228,7 @@ final class VaultLeakIntegrationTests {
 
   private static String use(VaultConnection connection) {
     VaultKeysetStore store = new VaultKeysetStore(connection, "secret", "latchkey");
-    VaultSecretSource source = new VaultSecretSource(connection);
+    VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
     TransitKeyEncryptionKeys keys = new TransitKeyEncryptionKeys(connection, "transit");
     long generation = store.load(ORDERS).map(it -> it.generation()).orElse(0L);
     store.save(ORDERS, DOCUMENT, generation);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.internal.secret.VaultSecretSource;
@@ -41,7 +42,7 @@ final class VaultRetryIntegrationTests {
           VaultTestConnection.appRole(server, "path \"secret/*\" { capabilities = [\"read\"] }");
       server.seal();
       try (VaultConnection connection = connection(server.uri(), RETRIES, login)) {
-        VaultSecretSource source = new VaultSecretSource(connection);
+        VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
         CompletableFuture<Object> a = read(source, "secret/a");
         CompletableFuture<Object> b = read(source, "secret/b");
         await().until(() -> output.toString().contains("not available yet (attempt 3)"));
@@ -79,7 +80,7 @@ final class VaultRetryIntegrationTests {
       }
       server.post("sys/quotas/rate-limit/all", Map.of("rate", 10, "interval", "1s"));
       try (VaultConnection connection = connection(server.uri(), null, token(server.rootToken()))) {
-        VaultSecretSource source = new VaultSecretSource(connection);
+        VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
         List<CompletableFuture<Object>> reads =
             IntStream.range(0, 30).mapToObj(i -> read(source, "secret/" + i)).toList();
 

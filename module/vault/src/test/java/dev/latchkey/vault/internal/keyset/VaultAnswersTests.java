@@ -10,6 +10,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.vault.internal.client.FakeVault;
 import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
@@ -131,7 +132,7 @@ final class VaultAnswersTests {
         .answersEndlessly("secret/data/db", 200);
 
     fails(
-        () -> new VaultSecretSource(connection).read("secret/db", null),
+        () -> new VaultSecretSource(connection, PutCommand.PLAIN).read("secret/db", null),
         "sends more than 8 MB, the limit for secrets",
         "split it into several paths");
   }
@@ -143,7 +144,7 @@ final class VaultAnswersTests {
         .answersEndlessly("secret/metadata/db", 200);
 
     fails(
-        () -> new VaultSecretSource(connection).list("secret/db"),
+        () -> new VaultSecretSource(connection, PutCommand.PLAIN).list("secret/db"),
         "sends more than 16 MB, the limit for lists and metadata",
         "lower max_versions");
   }

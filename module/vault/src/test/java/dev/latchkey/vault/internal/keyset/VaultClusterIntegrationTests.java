@@ -12,6 +12,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.store.StorePolicies;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoCluster;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
@@ -356,7 +357,7 @@ final class VaultClusterIntegrationTests {
     assertThatThrownBy(
             () ->
                 new VaultSecretSource(
-                        connection(standby.uri(), tokenWithout(""), Duration.ofMillis(1)))
+                        connection(standby.uri(), tokenWithout(""), Duration.ofMillis(1)), PutCommand.PLAIN)
                     .read(mount + "/orders-db", null))
         .isInstanceOf(LatchkeyException.class)
         .hasMessageContaining("the read may be stale");

@@ -14,6 +14,7 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
@@ -64,7 +65,7 @@ final class RotatingSecretIntegrationTests {
   private RotatingSecrets secrets(VaultConnection connection) {
     return new RotatingSecrets(
         List.of(),
-        prefix -> new VaultSecretSource(connection),
+        prefix -> new VaultSecretSource(connection, PutCommand.PLAIN),
         INTERVAL,
         followers,
         Clock.systemUTC(),
@@ -209,7 +210,7 @@ final class RotatingSecretIntegrationTests {
     RotatingSecrets secrets =
         new RotatingSecrets(
             List.of(),
-            prefix -> new VaultSecretSource(connection),
+            prefix -> new VaultSecretSource(connection, PutCommand.PLAIN),
             Duration.ofHours(1),
             followers,
             Clock.systemUTC(),
@@ -232,7 +233,7 @@ final class RotatingSecretIntegrationTests {
     RotatingSecrets secrets =
         new RotatingSecrets(
             List.of(),
-            prefix -> new VaultSecretSource(connection),
+            prefix -> new VaultSecretSource(connection, PutCommand.PLAIN),
             Duration.ofHours(1),
             followers,
             Clock.systemUTC(),

@@ -9,6 +9,7 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.LeaseContract;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
@@ -29,7 +30,7 @@ final class VaultLeaseIntegrationTests extends LeaseContract {
   private final BaoServer server = BaoServer.shared();
   private final PostgresServer database = PostgresServer.shared();
   private final VaultConnection connection = VaultTestConnection.root(server);
-  private final VaultSecretSource source = new VaultSecretSource(connection);
+  private final VaultSecretSource source = new VaultSecretSource(connection, PutCommand.PLAIN);
   private final String path = DatabaseSecrets.mount(server, database).role(standard(), maximum());
 
   @AfterEach

@@ -10,6 +10,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.internal.PutCommand;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.VersionedSecretSourceContract;
 import dev.latchkey.vault.internal.client.PolicyLine;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContract {
 
   private final BaoServer server = BaoServer.shared();
-  private final VaultSecretSource source = new VaultSecretSource(VaultTestConnection.root(server));
+  private final VaultSecretSource source = new VaultSecretSource(VaultTestConnection.root(server), PutCommand.PLAIN);
 
   @Override
   protected SecretSource source() {
@@ -125,7 +126,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String token =
         server.token(
             server.policy("path \"%s/data/db\" { capabilities = [\"read\"] }".formatted(mount)));
-    VaultSecretSource limited = new VaultSecretSource(VaultTestConnection.to(server.uri(), token));
+    VaultSecretSource limited = new VaultSecretSource(VaultTestConnection.to(server.uri(), token), PutCommand.PLAIN);
 
     SecretValue read = limited.read(mount + "/db", null).orElseThrow();
     fails(() -> limited.read(mount + "/other", null), "denied", "");
@@ -223,7 +224,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String data = "path \"%s/data/db\" { capabilities = [\"read\"] }\n".formatted(mount);
     String policy = server.policy(data);
     VaultSecretSource limited =
-        new VaultSecretSource(VaultTestConnection.to(server.uri(), server.token(policy)));
+        new VaultSecretSource(VaultTestConnection.to(server.uri(), server.token(policy)), PutCommand.PLAIN);
     SecretValue read = limited.read(mount + "/db", null).orElseThrow();
     assertThat(limited.check(mount + "/db", read)).isEqualTo(SecretSource.News.CHANGED);
 
@@ -390,7 +391,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
   }
 
   private SecretSource source(String token) {
-    return new VaultSecretSource(VaultTestConnection.to(server.uri(), token));
+    return new VaultSecretSource(VaultTestConnection.to(server.uri(), token), PutCommand.PLAIN);
   }
 
   private static void fails(ThrowingCallable call, String description, String action) {
