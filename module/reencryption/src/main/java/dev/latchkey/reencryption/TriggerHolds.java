@@ -37,7 +37,7 @@ final class TriggerHolds<P> implements RunHolds<P> {
     CIPHERTEXT
   }
 
-  /** What the decision rests on. {@link TriggerFacts} describes each answer. */
+  /** What the decision rests on. {@link TriggerFacts} describes each method. */
   interface Facts<P> {
     AllowedTriggers allowed();
 
