@@ -152,7 +152,8 @@ class PauseSetupIntegrationTests extends ClubProject {
     createMembers(
         "latchkey.store.type=jdbc",
         "latchkey.kms.type=master-key",
-        "latchkey.store.jdbc.table=club_keys");
+        "latchkey.store.jdbc.table=club_keys",
+        "latchkey.store.create-keys-at=jdbc:club_keys/shop");
 
     pause("--migration", FILE);
     assertThat(pause().out()).contains(FILE + " creates it").doesNotContain("CREATE TABLE");
