@@ -1,7 +1,7 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.client.internal.OwnCredentials;
+import dev.latchkey.env.internal.raw.ReplacedLogins;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ record SkippedPassword(String prefix, String client) {
     BeanWrapper login = new BeanWrapperImpl(bean);
     Stream<String> addresses = Stream.of("url", "jdbcUrl", "host");
     if ((isBuiltFrom || addresses.anyMatch(each -> hasAddress(login, each, environment)))
-        && has(login, "username", OwnCredentials.unlessReplaced(prefix + ".username", environment))
+        && has(login, "username", username(environment))
         && has(login, "password", null)) {
       throw new LatchkeyException(
           "The bean '%s' has the login of %s without its password, which %s.secret replaces"
@@ -34,6 +34,11 @@ record SkippedPassword(String prefix, String client) {
           "Give the bean a rotating secret, or a password from a property of its own. If it needs no password, set %s.password to an empty value in the configuration file of this profile."
               .formatted(prefix));
     }
+  }
+
+  private @Nullable String username(Environment environment) {
+    String name = prefix + ".username";
+    return ReplacedLogins.in(environment).contain(name) ? null : environment.getProperty(name);
   }
 
   private boolean hasAddress(BeanWrapper login, String property, Environment environment) {

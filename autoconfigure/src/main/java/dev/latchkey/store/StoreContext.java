@@ -1,7 +1,7 @@
 package dev.latchkey.store;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;

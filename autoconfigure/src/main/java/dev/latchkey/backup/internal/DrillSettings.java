@@ -1,7 +1,7 @@
 package dev.latchkey.backup.internal;
 
 import dev.latchkey.env.internal.raw.RawProperties;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.latchkey.backup.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUses;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.util.LinkedHashSet;

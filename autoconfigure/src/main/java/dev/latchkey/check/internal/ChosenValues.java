@@ -1,6 +1,6 @@
 package dev.latchkey.check.internal;
 
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

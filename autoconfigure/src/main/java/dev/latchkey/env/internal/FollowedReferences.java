@@ -10,7 +10,7 @@ import dev.latchkey.env.internal.imports.SecretImport;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUse;
 import dev.latchkey.env.internal.raw.ReferenceUses;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUse;
 import dev.latchkey.env.internal.raw.ReferenceUses;
 import dev.latchkey.env.internal.text.NearReferences;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.env.internal.text.SecretTexts;

@@ -1,6 +1,5 @@
 package dev.latchkey.property.internal;
 
-import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.internal.Printable;
 import java.util.List;
 import java.util.function.Predicate;

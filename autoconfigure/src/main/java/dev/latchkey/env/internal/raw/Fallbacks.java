@@ -1,7 +1,7 @@
 package dev.latchkey.env.internal.raw;
 
-import dev.latchkey.env.internal.text.Placeholders;
-import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import dev.latchkey.property.internal.Placeholders;
+import dev.latchkey.property.internal.Placeholders.Placeholder;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

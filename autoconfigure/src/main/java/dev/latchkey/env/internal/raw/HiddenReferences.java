@@ -1,7 +1,7 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;

@@ -1,6 +1,6 @@
 package dev.latchkey.env.internal.raw;
 
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;

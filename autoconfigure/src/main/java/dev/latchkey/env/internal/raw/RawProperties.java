@@ -2,11 +2,11 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
-import dev.latchkey.env.internal.text.Placeholders;
-import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import dev.latchkey.property.internal.Placeholders;
+import dev.latchkey.property.internal.Placeholders.Placeholder;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
-import dev.latchkey.env.internal.text.TooDeepException;
+import dev.latchkey.property.internal.TooDeepException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.latchkey.env.internal.raw;
 
 import static dev.latchkey.env.internal.raw.Spellings.plain;
 
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;

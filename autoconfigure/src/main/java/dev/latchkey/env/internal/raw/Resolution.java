@@ -1,6 +1,6 @@
 package dev.latchkey.env.internal.raw;
 
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.SecretReference;

@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal.text;
 
+import dev.latchkey.property.internal.Placeholders;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-/** Placeholders and secrets in texts: a secret is data, and nothing in it is ever parsed. */
+/** Secrets in texts: a secret is data, and nothing in it is ever parsed. */
 @NullMarked
 package dev.latchkey.env.internal.text;
 

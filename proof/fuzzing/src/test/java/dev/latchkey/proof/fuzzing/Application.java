@@ -3,7 +3,7 @@ package dev.latchkey.proof.fuzzing;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.LookupsPostProcessor;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretSource;
 import java.util.Map;
 import java.util.TreeMap;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.latchkey.env.internal.imports.SecretImport;
-import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.internal.PercentEncoding;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.SecretReference;

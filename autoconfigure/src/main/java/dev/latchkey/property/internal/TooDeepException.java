@@ -1,4 +1,4 @@
-package dev.latchkey.env.internal.text;
+package dev.latchkey.property.internal;
 
 import dev.latchkey.LatchkeyException;
 

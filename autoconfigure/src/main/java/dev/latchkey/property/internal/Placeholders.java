@@ -1,4 +1,4 @@
-package dev.latchkey.env.internal.text;
+package dev.latchkey.property.internal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public final class Placeholders {
   }
 
   /** Splits a text into pieces that alternate between literal text and outermost placeholders. */
-  static List<String> split(String text) {
+  public static List<String> split(String text) {
     List<String> pieces = new ArrayList<>();
     int[] ends = ends(text);
     int literal = 0;

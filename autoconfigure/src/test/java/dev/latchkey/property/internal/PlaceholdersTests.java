@@ -1,10 +1,10 @@
-package dev.latchkey.env.internal.text;
+package dev.latchkey.property.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.env.internal.RandomTexts;
-import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import dev.latchkey.property.internal.Placeholders.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
