@@ -10,8 +10,9 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.core.env.Environment;
 
 /**
- * An inherited password that the binder has skipped. {@link PasswordReaders} does not know what code
- * does with Spring Boot's properties, so each client without a secret is checked once it exists.
+ * An inherited password that the binder has skipped. {@link PasswordReaders} does not know what
+ * code does with Spring Boot's properties, so each client without a secret is checked once it
+ * exists.
  *
  * @param prefix for example, {@code spring.datasource}
  * @param client the prefix of the secret that replaces the password

@@ -1,10 +1,10 @@
 package dev.latchkey.store;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.MissingSettingException;
+import dev.latchkey.property.internal.Placeholders;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.latchkey.check.internal;
 
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Placeholders;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;

@@ -26,9 +26,15 @@ class ProblemListTests {
     Problem data = ProblemKind.COMPROMISED_DATA.of("c").act("Move it.");
 
     assertThat(
-            new ProblemList(List.<ProblemSource>of(() -> List.of(data, backup, active)), UnaryOperator.identity()).current())
+            new ProblemList(
+                    List.<ProblemSource>of(() -> List.of(data, backup, active)),
+                    UnaryOperator.identity())
+                .current())
         .containsExactly(active, backup, data);
-    assertThat(new ProblemList(List.<ProblemSource>of(() -> List.of(active, data)), UnaryOperator.identity()).current())
+    assertThat(
+            new ProblemList(
+                    List.<ProblemSource>of(() -> List.of(active, data)), UnaryOperator.identity())
+                .current())
         .containsExactly(data, active);
   }
 }

@@ -99,7 +99,8 @@ class JwtDecoderTests {
         new KeysetSnapshot(
             owned.metadata(), TinkKeys.publicHalf(owned.handle()), 1, owned.createdAt()));
 
-    assertThat(new SecurityBeans(registry, null).decoder(KEYSET).decode(token(beans.encoder(KEYSET))))
+    assertThat(
+            new SecurityBeans(registry, null).decoder(KEYSET).decode(token(beans.encoder(KEYSET))))
         .isNotNull();
   }
 

@@ -62,7 +62,8 @@ class TinkJwtEncoderTests {
   private static final Instant NOW = Instant.parse("2026-05-04T03:02:01.987Z");
 
   private static final RotatingKeyset KEYS = new RotatingKeyset("JWT_ES256");
-  private static final JwtEncoder ENCODER = new SecurityBeans(KEYS.registry(), null).encoder(KEYSET);
+  private static final JwtEncoder ENCODER =
+      new SecurityBeans(KEYS.registry(), null).encoder(KEYSET);
 
   static Stream<Arguments> claims() throws MalformedURLException {
     URL issuer = URI.create("https://accounts.example.org").toURL();

@@ -1,8 +1,8 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.internal.disk.ProcessKind;

@@ -1,7 +1,7 @@
 package dev.latchkey.env.internal.raw;
 
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.Collection;

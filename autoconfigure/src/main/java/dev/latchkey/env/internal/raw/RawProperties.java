@@ -2,12 +2,12 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
-import dev.latchkey.property.internal.Placeholders;
-import dev.latchkey.property.internal.Placeholders.Placeholder;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
-import dev.latchkey.property.internal.TooDeepException;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Placeholders;
+import dev.latchkey.property.internal.Placeholders.Placeholder;
+import dev.latchkey.property.internal.TooDeepException;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.HashSet;

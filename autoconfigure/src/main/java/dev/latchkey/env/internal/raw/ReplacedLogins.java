@@ -2,8 +2,8 @@ package dev.latchkey.env.internal.raw;
 
 import static dev.latchkey.env.internal.raw.Spellings.plain;
 
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.latchkey.env.internal.raw;
 
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.List;

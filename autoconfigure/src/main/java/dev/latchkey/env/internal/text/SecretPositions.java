@@ -1,7 +1,7 @@
 package dev.latchkey.env.internal.text;
 
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.env.internal.text.SecretTexts.Resolution;
+import dev.latchkey.property.internal.Placeholders;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;

@@ -262,7 +262,8 @@ final class PageRowsTests {
     notes =
         KeysetNotes.ofColumns(
             List.of(
-                new ColumnStatus(COLUMN, ColumnStatus.Mode.REFUSE, null, Text.of("Done."), null, null)));
+                new ColumnStatus(
+                    COLUMN, ColumnStatus.Mode.REFUSE, null, Text.of("Done."), null, null)));
 
     assertThat(page(Map.of("orders", keyset())))
         .contains("<summary>2 destroyed keys</summary>", "Used for: " + COLUMN)

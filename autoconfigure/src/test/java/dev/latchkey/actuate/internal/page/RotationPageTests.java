@@ -206,7 +206,8 @@ class RotationPageTests {
         List.of(
             ProblemKind.info("step").reported("Continue."),
             ProblemKind.critical("loss").reported("Act now."));
-    List<Problem> problems = new ProblemList(List.<ProblemSource>of(() -> found), UnaryOperator.identity()).current();
+    List<Problem> problems =
+        new ProblemList(List.<ProblemSource>of(() -> found), UnaryOperator.identity()).current();
 
     assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
         .containsSubsequence(
@@ -217,7 +218,8 @@ class RotationPageTests {
   void showsTheModeThePlaintextRowsAndTheNextStepOfEachUnfinishedColumn() {
     List<ColumnStatus> columns =
         List.of(
-            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null, null),
+            new ColumnStatus(
+                "rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null, null),
             new ColumnStatus(
                 "rows of a.c",
                 Mode.ACCEPT,
@@ -226,7 +228,12 @@ class RotationPageTests {
                 Request.reencrypt(),
                 null),
             new ColumnStatus(
-                "rows of a.d", Mode.REFUSE, new Count(3, NOW, true), Text.of("Repair them."), null, null),
+                "rows of a.d",
+                Mode.REFUSE,
+                new Count(3, NOW, true),
+                Text.of("Repair them."),
+                null,
+                null),
             new ColumnStatus(
                 "rows of a.e", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null, null));
 
@@ -307,7 +314,11 @@ class RotationPageTests {
 
     assertThat(page(Descriptors.hiding(example(), hidden)))
         .contains(
-            "Hidden references (1)", "<h3>KEY</h3>", "differs", "&lt;img&gt; competes with dir@a#b", "Ask");
+            "Hidden references (1)",
+            "<h3>KEY</h3>",
+            "differs",
+            "&lt;img&gt; competes with dir@a#b",
+            "Ask");
   }
 
   @Test

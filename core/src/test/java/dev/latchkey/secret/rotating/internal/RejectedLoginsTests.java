@@ -105,7 +105,8 @@ class RejectedLoginsTests {
   @Test
   void blamesTheOutageInsteadOfTheRoleOnceTheLeaseHasExpired() {
     open(Kind.LEASE);
-    ProblemList problems = new ProblemList(List.<ProblemSource>of(follower::problems), UnaryOperator.identity());
+    ProblemList problems =
+        new ProblemList(List.<ProblemSource>of(follower::problems), UnaryOperator.identity());
     source.isCutOff();
     rejectForSeconds(3);
     assertThat(problems.current())

@@ -63,7 +63,8 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   private static KmsClient client;
 
   private final KeyEncryptionKeys keys =
-      new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC());
+      new AwsKeyEncryptionKeys(
+          () -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC());
 
   @BeforeAll
   static void start() {
@@ -121,7 +122,8 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   @Test
   void keepsAnOldKeyUntilAllKeysetsThatShareItAreRewrapped() throws GeneralSecurityException {
     KeysetId tokens = new KeysetId("shop", "tokens");
-    KeyEncryptionKeys shared = new AwsKeyEncryptionKeys(() -> client, "alias/for-all", true, Clock.systemUTC());
+    KeyEncryptionKeys shared =
+        new AwsKeyEncryptionKeys(() -> client, "alias/for-all", true, Clock.systemUTC());
     alias("alias/for-all");
     byte[] wrapped = shared.forKeyset(ORDERS).encrypt(KEYSET, BOUND);
     shared.forKeyset(tokens).encrypt(KEYSET, BOUND);
@@ -142,7 +144,8 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   void looksForAnOldKeyInTheConfiguredAccount() {
     KeyMetadata old = client.createKey().keyMetadata();
     String alias = old.arn().replaceFirst("key/.*", "alias/elsewhere");
-    KeyEncryptionKeys elsewhere = new AwsKeyEncryptionKeys(() -> client, alias, false, Clock.systemUTC());
+    KeyEncryptionKeys elsewhere =
+        new AwsKeyEncryptionKeys(() -> client, alias, false, Clock.systemUTC());
     REQUESTS.clear();
 
     assertThatThrownBy(() -> elsewhere.end(ORDERS, old.keyId(), false))
@@ -255,7 +258,8 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
   void opensWithTheOldKeyAfterTheAliasMoved() throws GeneralSecurityException {
     alias("alias/moving/shop/orders");
     Aead key =
-        new AwsKeyEncryptionKeys(() -> client, "alias/moving/{owner}/{keyset}", false, Clock.systemUTC())
+        new AwsKeyEncryptionKeys(
+                () -> client, "alias/moving/{owner}/{keyset}", false, Clock.systemUTC())
             .forKeyset(ORDERS);
     byte[] wrapped = key.encrypt(KEYSET, BOUND);
 
@@ -282,7 +286,8 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
 
   @Test
   void refusesOneKeyForTwoKeysetsUnlessAllowed() {
-    KeyEncryptionKeys separate = new AwsKeyEncryptionKeys(() -> client, "alias/shared", false, Clock.systemUTC());
+    KeyEncryptionKeys separate =
+        new AwsKeyEncryptionKeys(() -> client, "alias/shared", false, Clock.systemUTC());
     separate.forKeyset(ORDERS);
     separate.forKeyset(ORDERS);
 

@@ -155,7 +155,8 @@ class AwsKmsErrorsTests {
     kms.answers(200, Map.of("KeyMetadata", Map.of("KeyState", "PendingReplicaDeletion")));
 
     try (KmsClient client = client()) {
-      KeyEncryptionKeys keys = new AwsKeyEncryptionKeys(() -> client, KEY, false, Clock.systemUTC());
+      KeyEncryptionKeys keys =
+          new AwsKeyEncryptionKeys(() -> client, KEY, false, Clock.systemUTC());
       assertThatThrownBy(() -> keys.end(ORDERS, "mrk-1", false))
           .hasMessage("KMS key mrk-1 is scheduled for deletion after its replicas")
           .isInstanceOfSatisfying(
@@ -186,7 +187,8 @@ class AwsKmsErrorsTests {
 
   private LatchkeyException refusal(String keyId, Use use) {
     try (KmsClient client = client()) {
-      Aead key = new AwsKeyEncryptionKeys(() -> client, keyId, false, Clock.systemUTC()).forKeyset(ORDERS);
+      Aead key =
+          new AwsKeyEncryptionKeys(() -> client, keyId, false, Clock.systemUTC()).forKeyset(ORDERS);
       return catchThrowableOfType(LatchkeyException.class, () -> use.of(key));
     }
   }

@@ -54,7 +54,8 @@ class RecordedEnvelopeTests {
       kms.answers(200, Map.of("Plaintext", Base64.getEncoder().encodeToString(dataKey)));
 
       byte[] keyset =
-          new AwsKeyEncryptionKeys(() -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC())
+          new AwsKeyEncryptionKeys(
+                  () -> client, "alias/latchkey/{owner}/{keyset}", false, Clock.systemUTC())
               .forKeyset(new KeysetId("shop", "orders"))
               .decrypt(
                   Bytes.concat(HEADER.getBytes(UTF_8), Base64.getDecoder().decode(SEALED)),

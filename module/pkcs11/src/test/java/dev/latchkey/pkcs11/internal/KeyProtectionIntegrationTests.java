@@ -36,7 +36,8 @@ class KeyProtectionIntegrationTests {
     generate(
             settings.generator("latchkey.shop.open.1").replace("PRIVATE = true", "PRIVATE = false"))
         .logout();
-    KeyEncryptionKeys keys = new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}", Clock.systemUTC());
+    KeyEncryptionKeys keys =
+        new Pkcs11KeyEncryptionKeys(settings, "latchkey.{owner}.{keyset}", Clock.systemUTC());
 
     for (KeysetId keyset : new KeysetId[] {OPEN, CLOSED, OPEN}) {
       assertThat(keys.newestVersion(keyset)).isPresent();
@@ -67,7 +68,8 @@ class KeyProtectionIntegrationTests {
   void loadsALibraryWhosePathHasBackslashes() throws IOException {
     Path beside = Files.copy(hsm.library(), hsm.library().resolveSibling("C:\\nfast\\1 \"x\".so"));
 
-    assertThat(new Token(settings(beside), Clock.systemUTC()).<Integer>withKeys(KeyStore::size)).isZero();
+    assertThat(new Token(settings(beside), Clock.systemUTC()).<Integer>withKeys(KeyStore::size))
+        .isZero();
   }
 
   private TokenSettings settings(Path library) {

@@ -380,7 +380,10 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
           return "";
         });
 
-    assertThatThrownBy(() -> new Pkcs11KeyEncryptionKeys(twice, "{keyset}", Clock.systemUTC()).createIfAbsent(orders))
+    assertThatThrownBy(
+            () ->
+                new Pkcs11KeyEncryptionKeys(twice, "{keyset}", Clock.systemUTC())
+                    .createIfAbsent(orders))
         .isInstanceOfSatisfying(
             StoreUnavailableException.class,
             ex -> assertThat(ex.action()).contains("that its keys have different labels"))
@@ -466,7 +469,10 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     for (int restart = 0; restart < 4; restart++) {
       TokenKeys stored =
           new TokenKeys(
-              new Token(settings, Clock.systemUTC()), settings, orders, "latchkey.shop.%s.".formatted(orders.name()));
+              new Token(settings, Clock.systemUTC()),
+              settings,
+              orders,
+              "latchkey.shop.%s.".formatted(orders.name()));
       TokenDataKeys dataKeys = new TokenDataKeys(stored.token(), stored);
       for (int i = 0; i < writes / 4; i++) {
         ivs.add(Arrays.toString(Arrays.copyOf(dataKeys.generate(BOUND).wrapped(), 12)));

@@ -78,7 +78,9 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
   void createsAKeyThatCannotLeaveTheTokenAndThatAnotherInstanceFinds() {
     SigningKey key = keys().create(tokens, ES256);
 
-    String stored = new Token(settings, Clock.systemUTC()).withKeys(all -> "" + all.getKey(key.reference(), null));
+    String stored =
+        new Token(settings, Clock.systemUTC())
+            .withKeys(all -> "" + all.getKey(key.reference(), null));
     assertThat(stored).contains("token object, sensitive, unextractable");
     SigningKeys other = instance().signingKeys().orElseThrow();
     assertThat(other.sign(tokens, key, MESSAGE)).isNotEmpty();

@@ -289,7 +289,13 @@ class MasterKeyDeploymentsTests {
     instance.perform(KeyAction.ROTATE);
     KeysetSnapshot saved = new KeysetRepository(table, kms(null, old)).open(ID, table.row);
     Backup backup =
-        new Backup(clock.instant(), "shop", List.of(new Backup.Keyset(saved, Map.of())), Map.of(), Map.of(), List.of());
+        new Backup(
+            clock.instant(),
+            "shop",
+            List.of(new Backup.Keyset(saved, Map.of())),
+            Map.of(),
+            Map.of(),
+            List.of());
     BackupKey key = BackupKey.generate();
     key.save(files.resolve("private"), files.resolve("public"));
     table.row = dump;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.latchkey.env.internal.imports.SecretImport;
-import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.internal.PercentEncoding;
 import dev.latchkey.memory.internal.MemorySecretSource;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.util.LinkedHashMap;

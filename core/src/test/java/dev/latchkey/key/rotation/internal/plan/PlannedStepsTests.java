@@ -195,6 +195,16 @@ class PlannedStepsTests {
   private RotationPlanner planner() {
     PromotionRule rule = new PromotionRule(ORDERS, store, Duration.ZERO, null, Duration.ZERO);
     return new RotationPlanner(
-        TEMPLATE, policy, false, rule, held.metadata(), size, clock.instant(), trust, Set.of(), Staging.NONE, /* spareFollows= */ false);
+        TEMPLATE,
+        policy,
+        false,
+        rule,
+        held.metadata(),
+        size,
+        clock.instant(),
+        trust,
+        Set.of(),
+        Staging.NONE,
+        /* spareFollows= */ false);
   }
 }

@@ -143,7 +143,8 @@ class RenewalTests {
             List.of(issuers),
             renewal,
             events::add);
-    ProblemList problems = new ProblemList(List.<ProblemSource>of(bundle::problems), UnaryOperator.identity());
+    ProblemList problems =
+        new ProblemList(List.<ProblemSource>of(bundle::problems), UnaryOperator.identity());
     String end = TimeText.of(first.notAfter());
     authority.down = true;
 

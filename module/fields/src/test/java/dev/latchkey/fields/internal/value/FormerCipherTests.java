@@ -80,7 +80,8 @@ class FormerCipherTests {
   @Test
   void takesConfirmedPlaintextOfAnotherType() {
     FormerCipher converter =
-        OldCipher.converter("Old", own::encrypt, stored -> LocalDate.parse(own.tolerate(stored, "")));
+        OldCipher.converter(
+            "Old", own::encrypt, stored -> LocalDate.parse(own.tolerate(stored, "")));
     converter.acceptUnchanged();
 
     assertThat(OldCipher.column(LocalDate.class, converter).fromText("1999-12-31"))

@@ -39,7 +39,8 @@ class NullTextsTests {
   @Test
   void stopsAskingAConverterThatDoesNotEncryptNull() {
     AtomicInteger calls = new AtomicInteger();
-    FormerCipher converter = OldCipher.converter("Old", value -> null, it -> calls.incrementAndGet());
+    FormerCipher converter =
+        OldCipher.converter("Old", value -> null, it -> calls.incrementAndGet());
     assertThat(converter.standsForNull("first")).isFalse();
     calls.set(0);
 

@@ -187,7 +187,8 @@ final class VaultConnectionIntegrationTests {
     VaultSecretSource source =
         new VaultSecretSource(
             VaultConnection.to(
-                VaultTestConnection.settings(server.uri()), VaultTestConnection.tokenFile(file)), PutCommand.PLAIN);
+                VaultTestConnection.settings(server.uri()), VaultTestConnection.tokenFile(file)),
+            PutCommand.PLAIN);
     assertThat(source.read(mount + "/a", null)).isEmpty();
 
     server.post("auth/token/revoke", Map.of("token", first));

@@ -108,7 +108,9 @@ final class VaultLeakIntegrationTests {
       VaultConnection connection = VaultTestConnection.to(server.uri(), token);
       String ciphertext = use(connection);
 
-      attempt(exceptions, () -> new VaultSecretSource(connection, PutCommand.PLAIN).read("secret/denied", null));
+      attempt(
+          exceptions,
+          () -> new VaultSecretSource(connection, PutCommand.PLAIN).read("secret/denied", null));
       server.post("auth/token/revoke", Map.of("token", token));
       attempt(exceptions, () -> use(connection));
       VaultConnection other =

@@ -357,7 +357,8 @@ final class VaultClusterIntegrationTests {
     assertThatThrownBy(
             () ->
                 new VaultSecretSource(
-                        connection(standby.uri(), tokenWithout(""), Duration.ofMillis(1)), PutCommand.PLAIN)
+                        connection(standby.uri(), tokenWithout(""), Duration.ofMillis(1)),
+                        PutCommand.PLAIN)
                     .read(mount + "/orders-db", null))
         .isInstanceOf(LatchkeyException.class)
         .hasMessageContaining("the read may be stale");

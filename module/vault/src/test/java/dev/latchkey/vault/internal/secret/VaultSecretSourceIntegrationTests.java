@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContract {
 
   private final BaoServer server = BaoServer.shared();
-  private final VaultSecretSource source = new VaultSecretSource(VaultTestConnection.root(server), PutCommand.PLAIN);
+  private final VaultSecretSource source =
+      new VaultSecretSource(VaultTestConnection.root(server), PutCommand.PLAIN);
 
   @Override
   protected SecretSource source() {
@@ -126,7 +127,8 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String token =
         server.token(
             server.policy("path \"%s/data/db\" { capabilities = [\"read\"] }".formatted(mount)));
-    VaultSecretSource limited = new VaultSecretSource(VaultTestConnection.to(server.uri(), token), PutCommand.PLAIN);
+    VaultSecretSource limited =
+        new VaultSecretSource(VaultTestConnection.to(server.uri(), token), PutCommand.PLAIN);
 
     SecretValue read = limited.read(mount + "/db", null).orElseThrow();
     fails(() -> limited.read(mount + "/other", null), "denied", "");
@@ -224,7 +226,8 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String data = "path \"%s/data/db\" { capabilities = [\"read\"] }\n".formatted(mount);
     String policy = server.policy(data);
     VaultSecretSource limited =
-        new VaultSecretSource(VaultTestConnection.to(server.uri(), server.token(policy)), PutCommand.PLAIN);
+        new VaultSecretSource(
+            VaultTestConnection.to(server.uri(), server.token(policy)), PutCommand.PLAIN);
     SecretValue read = limited.read(mount + "/db", null).orElseThrow();
     assertThat(limited.check(mount + "/db", read)).isEqualTo(SecretSource.News.CHANGED);
 

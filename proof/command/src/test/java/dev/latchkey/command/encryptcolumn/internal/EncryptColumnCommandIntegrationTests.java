@@ -28,9 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 
 class EncryptColumnCommandIntegrationTests {
 
@@ -45,7 +47,14 @@ class EncryptColumnCommandIntegrationTests {
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
-  static class Shop {}
+  static class Shop {
+
+    /** Other tests have entities in this package. */
+    @Bean
+    PersistenceManagedTypes entities() {
+      return PersistenceManagedTypes.of(ShopCustomer.class.getName());
+    }
+  }
 
   @BeforeEach
   void createProject() throws IOException {
