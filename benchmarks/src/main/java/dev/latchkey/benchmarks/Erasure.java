@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -87,13 +88,17 @@ public final class Erasure {
         throw new IllegalStateException(result.toString());
       }
     }
+    double[] ratios =
+        IntStream.range(0, times).mapToDouble(i -> searching[i] / counting[i]).sorted().toArray();
     System.out.printf(
         Locale.ROOT,
-        "%,d rows: count(*) %.2f s, search %.2f s, relative time %.1f%n",
+        "%,d rows: count(*) %.2f s, search %.2f s, relative time %.1f (%.1f to %.1f)%n",
         rows,
         median(counting),
         median(searching),
-        median(searching) / median(counting));
+        median(ratios),
+        ratios[0],
+        ratios[times - 1]);
   }
 
   private static double median(double[] values) {

@@ -18,6 +18,9 @@ record Handover(DataSource database, List<String> arguments) {
   /** More than a batch. */
   private static final int ROWS = 600;
 
+  /** The encrypted attributes of {@link Customer}. */
+  private static final int COLUMNS = 8;
+
   private static final int ROWS_BEFORE_THE_LOCK = 550;
 
   /** No version begins the last batch earlier. */
@@ -55,12 +58,12 @@ record Handover(DataSource database, List<String> arguments) {
     JsonNode end = Fleet.SOON.until(() -> run(to), it -> it.path("complete").asBoolean(false));
 
     assertThat(end.get("startedAt")).isEqualTo(begun.get("startedAt"));
-    assertThat(end.get("read").asInt()).isEqualTo(6 * ROWS);
+    assertThat(end.get("read").asInt()).isEqualTo(COLUMNS * ROWS);
     assertThat(end.get("failed").asInt()).isZero();
     int ofUnfinishedBatch = ROWS_BEFORE_THE_LOCK - begun.get("read").asInt();
     assertThat(end.get("reencrypted").asInt())
         .as("includes each batch that %s has finished", from)
-        .isBetween(6 * (ROWS - ofUnfinishedBatch), 6 * ROWS);
+        .isBetween(COLUMNS * (ROWS - ofUnfinishedBatch), COLUMNS * ROWS);
     assertThat(keysOfValues()).containsExactly(key);
     for (int i = 0; i < ROWS; i++) {
       assertThat(to.ask("find", i + "@example.org")).hasToString("[true]");
