@@ -24,7 +24,7 @@ def on_config(config):
         if line.startswith("## "):
             pages = []
             config.nav.append({line[3:]: pages})
-        elif line.startswith("| ["):
+        elif line.startswith(("| [", "- [")):
             title, path, _ = LINK.search(line).groups()
             pages.append({title: path})
     return config

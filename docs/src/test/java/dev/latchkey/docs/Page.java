@@ -22,7 +22,7 @@ record Page(Path path, String text) {
 
   /** The groups of pages, each a directory. */
   static final List<String> GROUPS =
-      List.of("start", "secrets", "keys", "fields", "stores", "operate", "reference", "internals");
+      List.of("start", "secrets", "keys", "fields", "stores", "operate", "reference");
 
   /** A fenced block, which is indented if it belongs to an item of a list. */
   private static final Pattern FENCE = Pattern.compile("(?ms)^( *)```(\\w*)\n(.*?)^\\1```$");
