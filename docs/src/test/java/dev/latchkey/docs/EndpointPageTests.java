@@ -170,10 +170,18 @@ class EndpointPageTests {
 
   @ParameterizedTest
   @ValueSource(classes = {RotationEvent.class, SecretEvent.class, CertificateEvent.class})
-  void listsEveryEvent(Class<?> events) {
+  void linksTheSourceThatDescribesEachEvent(Class<?> events) {
+    String link =
+        METERS
+            .links()
+            .filter(each -> each.endsWith("/" + events.getSimpleName() + ".java"))
+            .findFirst()
+            .orElseThrow();
+    String source = Page.of("docs/reference/" + link).text();
+
     assertThat(events.getPermittedSubclasses())
         .isNotEmpty()
-        .allSatisfy(each -> assertThat(METERS.text()).contains("`" + each.getSimpleName() + "`"));
+        .allSatisfy(each -> assertThat(source).contains("*/\n  record " + each.getSimpleName()));
   }
 
   private static JsonNode json(String text) {

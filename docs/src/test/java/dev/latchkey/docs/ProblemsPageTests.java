@@ -39,10 +39,7 @@ class ProblemsPageTests {
       severities.forEach(
           (kind, severity) -> {
             if (heading.equalsIgnoreCase(severity)) {
-              page.append(
-                  "\n### %s\n\n%s\n"
-                      .formatted(
-                          kind, wrapped(descriptions.get(kind).replace(" | ", " **Remedy:** "))));
+              page.append("\n### %s\n\n%s\n".formatted(kind, wrapped(descriptions.get(kind))));
             }
           });
     }

@@ -128,11 +128,14 @@ class GoToProductionIntegrationTests {
 
   /** Counts Latchkey's own commands and actions. */
   private long commandsIn(Page section) {
+    return commands(section).stream().filter(line -> line.contains("latchkey")).count();
+  }
+
+  private static List<String> commands(Page section) {
     return section.blocks().stream()
         .filter(each -> each.language().equals("sh"))
         .flatMap(each -> each.text().lines())
-        .filter(line -> line.contains("latchkey"))
-        .count();
+        .toList();
   }
 
   /** Does what the text of a section asks for, besides its blocks. */
@@ -148,7 +151,7 @@ class GoToProductionIntegrationTests {
           server.variables.put(GuideReader.SECRET_ID, guide.secretId(profile).toString());
         }
       }
-      case "Annotate the column" -> {
+      case PausedRollout.HEADING -> {
         laptop.variables.putAll(address(profile));
         if (isSealed) {
           laptop.variables.put(PASSWORD, password(profile));
@@ -188,7 +191,7 @@ class GoToProductionIntegrationTests {
     Awaitility.await().until(() -> server.log().contains("plaintext-left"));
     assertThat(server.log()).containsOnlyOnce("action=reencrypt").doesNotContain("index-unguarded");
     assertThat(register(3, ALICE, application)).isEqualTo("taken");
-    for (String line : section.first("sh").lines().toList()) {
+    for (String line : commands(section)) {
       guide.printed.append(server.type(line.replace("/mnt/backups", backups.toString()), 0));
     }
     database.sql(section.first("sql")).update();

@@ -58,8 +58,22 @@ final class GuideReader {
     return Page.of("start/production.md")
         .sections()
         .filter(each -> !heading(each).equals(ROTATING_PASSWORD))
-        .map(each -> new Page(heading(each), each.text().replaceAll("\\bprod\\b", profile)))
+        .map(each -> new Page(heading(each), withAColumn(each).replaceAll("\\bprod\\b", profile)))
         .toList();
+  }
+
+  /** Adds the steps of "With a pause" where the guide sends its reader there. */
+  private static String withAColumn(Page section) {
+    return section.text()
+        + switch (heading(section)) {
+          case PausedRollout.HEADING ->
+              "```java\n%s```\n```sh\n%s```\n"
+                  .formatted(PausedRollout.entity(), PausedRollout.commands());
+          case "Deploy" ->
+              "```sh\n%s\n```\n```sql\n%s\n```\n"
+                  .formatted(PausedRollout.reencrypt(), PausedRollout.vacuum());
+          default -> "";
+        };
   }
 
   private static String heading(Page section) {

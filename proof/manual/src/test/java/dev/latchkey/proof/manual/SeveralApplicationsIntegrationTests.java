@@ -218,10 +218,10 @@ class SeveralApplicationsIntegrationTests {
   }
 
   private void annotate() throws IOException {
-    build.compile(guide.section("Annotate the column").first("java"));
+    build.compile(PausedRollout.entity());
     build.machine.variables.put("SPRING_DATASOURCE_PASSWORD", ExistingProject.PASSWORD);
-    String report =
-        build.latchkey("web", command("Annotate the column").replace("src/", "../domain/src/"), 0);
+    String saving = PausedRollout.commands().lines().toList().getLast();
+    String report = build.latchkey("web", saving.replace("src/", "../domain/src/"), 0);
     assertThat(report).contains("Saved to", "Warning: ../backoffice maps customer.email");
     for (String line : report.lines().map(String::strip).toList()) {
       if (line.startsWith("latchkey.")) {
@@ -285,11 +285,12 @@ class SeveralApplicationsIntegrationTests {
   }
 
   private String backUp(String name) throws IOException {
-    return build.act(action(0).replace("shop.jar", name + ".jar")).exitingWith(0);
+    String backup = guide.section("Deploy").first("sh").strip();
+    return build.act(backup.replace("shop.jar", name + ".jar")).exitingWith(0);
   }
 
   private void encryptRows() throws IOException {
-    build.act(action(1).replace("shop.jar", "web.jar")).exitingWith(0);
+    build.act(PausedRollout.reencrypt().replace("shop.jar", "web.jar")).exitingWith(0);
   }
 
   private static void assertShare(Instance web, Instance backoffice) {
@@ -302,10 +303,6 @@ class SeveralApplicationsIntegrationTests {
         assertThatThrownBy(() -> each.register(12, email)).hasStackTraceContaining("duplicate key");
       }
     }
-  }
-
-  private String action(int line) {
-    return guide.section("Deploy").first("sh").lines().toList().get(line);
   }
 
   /** Returns the last command of a section. */

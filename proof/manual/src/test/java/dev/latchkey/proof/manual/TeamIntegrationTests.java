@@ -380,7 +380,7 @@ class TeamIntegrationTests {
 
     author.machine.variables.putAll(address("prod"));
     if (hasColumn) {
-      List<String> lines = production.section("Annotate the column").first("sh").lines().toList();
+      List<String> lines = PausedRollout.commands().lines().toList();
       author.type(lines.get(0));
       author.type("SPRING_DATASOURCE_PASSWORD=%s %s".formatted(password("prod"), lines.get(1)));
     }
@@ -432,9 +432,14 @@ class TeamIntegrationTests {
   private void deploy() throws Exception {
     RestClient application = release();
     Path backups = Files.createDirectory(server.home.resolve("backups"));
-    List<String> actions = production.section("Deploy").first("sh").lines().toList();
-    for (String each : hasColumn ? actions : actions.subList(0, 1)) {
-      server.type(each.replace("/mnt/backups", backups.toString()));
+    server.type(
+        production
+            .section("Deploy")
+            .first("sh")
+            .strip()
+            .replace("/mnt/backups", backups.toString()));
+    if (hasColumn) {
+      server.type(PausedRollout.reencrypt());
     }
     assertThat(backups).isNotEmptyDirectory();
     if (vault != null) {
@@ -464,7 +469,7 @@ class TeamIntegrationTests {
   }
 
   private void refusePlaintext() throws Exception {
-    Page afterwards = production.section("Afterwards");
+    Page afterwards = PausedRollout.SECTION;
     colleague.pull(author);
     colleague.type(inline(afterwards, "mvn "));
 

@@ -68,7 +68,7 @@ class WithoutAPauseIntegrationTests {
 
     for (Page section : guide.sections("prod")) {
       switch (section.name()) {
-        case "Annotate the column" -> {
+        case PausedRollout.HEADING -> {
           String text = section.text().replaceAll(".*--with-pause.*\n", "");
           follow(new Page(section.name(), text));
           project.append(ExistingProject.RESOURCES + "application.properties", KEYSETS);
