@@ -7,14 +7,16 @@ import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Embedded;
+import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
 import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.Table;
 import jakarta.persistence.Transient;
 import org.hibernate.annotations.EmbeddedColumnNaming;
 
-/** Entities with quoted names and with embeddables. */
+/** Entities with quoted names, embeddables and composite IDs. */
 public final class Mappings {
 
   private Mappings() {}
@@ -79,6 +81,35 @@ public final class Mappings {
                 normalization = Normalization.UNICODE,
                 column = "`fromHash`"))
     String sender;
+  }
+
+  @Embeddable
+  public record Position(Long orderId, Integer lineNumber) {}
+
+  @Entity(name = "EmbeddedLine")
+  @Table(name = "line")
+  public static class EmbeddedLine {
+    @EmbeddedId Position position;
+
+    @Column(unique = true)
+    @Encrypted(
+        value = "people",
+        index = @BlindIndex(keyset = "mails", normalization = Normalization.CASE_FOLD))
+    String email;
+  }
+
+  @Entity(name = "LineWithIdClass")
+  @Table(name = "line")
+  @IdClass(Position.class)
+  public static class LineWithIdClass {
+    @Id Long orderId;
+    @Id Integer lineNumber;
+
+    @Column(unique = true)
+    @Encrypted(
+        value = "people",
+        index = @BlindIndex(keyset = "mails", normalization = Normalization.CASE_FOLD))
+    String email;
   }
 
   /** Only Hibernate knows its columns. */

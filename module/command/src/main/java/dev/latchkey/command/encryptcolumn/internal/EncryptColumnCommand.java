@@ -157,7 +157,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       outcome =
           follow(
               new Rollout(
-                  Rollout.quotedFor(database, attributes),
+                  Rollout.locatedIn(database, attributes),
                   database,
                   backend == null
                       ? null

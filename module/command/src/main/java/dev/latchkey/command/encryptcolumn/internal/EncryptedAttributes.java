@@ -215,7 +215,7 @@ record EncryptedAttributes(
     boolean isLocated =
         naming.doubt() == null
             && hasKnownTable(entity, schema)
-            && hasKnownRows
+            && fields.stream().anyMatch(it -> it.annotations().hasAny(List.of("Id", "EmbeddedId")))
             && hasKnownColumn(field, entity)
             && !(isAudited(entity, field)
                 && (naming.isQuoted(table(entity)) || naming.isQuoted(schema)));
@@ -230,7 +230,7 @@ record EncryptedAttributes(
                 schema == null ? null : naming.physical(schema, UnaryOperator.identity()),
                 naming.physical(table(entity), Naming::underscored),
                 column(field),
-                ids.size() == 1 ? column(ids.get(0)) : "",
+                hasKnownRows ? List.of(column(ids.get(0))) : List.of(),
                 isLocated),
             new Encryption(
                 String.valueOf(annotations.text("Encrypted", "value")),

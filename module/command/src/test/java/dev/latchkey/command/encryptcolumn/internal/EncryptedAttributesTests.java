@@ -238,7 +238,7 @@ class EncryptedAttributesTests {
 
     assertThat(found).extracting(Object::toString).containsExactly("shop.people.last_note");
     assertThat(found)
-        .allMatch(each -> "id".equals(each.place().id()) && each.keyset().equals("notes"));
+        .allMatch(each -> List.of("id").equals(each.place().id()) && each.keyset().equals("notes"));
     assertThat(found).allMatch(each -> each.doubt() == null);
   }
 

@@ -42,14 +42,15 @@ public record AttributeDescription(
    * Where the values are stored, as Spring Boot derives the names.
    *
    * @param schema null for the default schema
-   * @param id the column of the primary key
+   * @param id the columns of the primary key; empty until the database has named those of an ID
+   *     that is not a single plain column
    */
   public record Place(
-      @Nullable String schema, String table, String column, String id, boolean isCertain) {
+      @Nullable String schema, String table, String column, List<String> id, boolean isCertain) {
 
-    /** Whether the names are certain, and one of them is in double quotes. */
-    public boolean needsQuotes() {
-      return isCertain && (schema + table + column + id).contains("\"");
+    /** Whether the names are certain, but need the quotes or the primary key of the database. */
+    public boolean needsDatabase() {
+      return isCertain && (id.isEmpty() || (schema + table + column + id).contains("\""));
     }
 
     /** This place with other quotes instead of double quotes. */
@@ -60,8 +61,13 @@ public record AttributeDescription(
           schema == null ? null : sql.apply(schema),
           sql.apply(table),
           sql.apply(column),
-          sql.apply(id),
+          id.stream().map(sql).toList(),
           isCertain);
+    }
+
+    /** Returns this place with its table's primary key. Without one, the place is not certain. */
+    public Place withId(List<String> primaryKey) {
+      return new Place(schema, table, column, primaryKey, !primaryKey.isEmpty());
     }
   }
 

@@ -10,6 +10,7 @@ import dev.latchkey.fields.internal.value.PlaintextPolicy;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.reencryption.internal.AllowedTriggers;
+import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
@@ -94,15 +95,27 @@ public final class Rollout {
     this.out = new Lines(lines, new ArrayList<>());
   }
 
-  /** Gives the quoted names of attributes the quotes of their database, as Hibernate does. */
-  public static List<AttributeDescription> quotedFor(
+  /**
+   * Gives the quoted names of attributes the quotes of their database, as Hibernate does, and asks
+   * the database for the columns of each ID that the mapping does not show.
+   */
+  public static List<AttributeDescription> locatedIn(
       DataSource database, List<AttributeDescription> attributes) throws SQLException {
-    if (attributes.stream().noneMatch(each -> each.place().needsQuotes())) {
+    if (attributes.stream().noneMatch(each -> each.place().needsDatabase())) {
       return attributes;
     }
     try (Connection connection = database.getConnection()) {
       Ddl ddl = Dialects.ddl(connection);
-      return attributes.stream().map(each -> each.at(each.place().quotedBy(ddl::quoted))).toList();
+      List<AttributeDescription> located = new ArrayList<>();
+      for (AttributeDescription each : attributes) {
+        AttributeDescription quoted = each.at(each.place().quotedBy(ddl::quoted));
+        if (each.place().isCertain() && each.place().id().isEmpty()) {
+          List<String> id = Dialects.of(connection).primaryKey(SqlName.of(quoted.qualifiedTable()));
+          quoted = quoted.at(quoted.place().withId(id));
+        }
+        located.add(quoted);
+      }
+      return located;
     }
   }
 

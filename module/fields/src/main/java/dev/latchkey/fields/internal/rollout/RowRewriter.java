@@ -58,7 +58,7 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column, AllowedTrigger
             DeclaredEncryption.of(declared, attribute.place().table(), attribute.column(), ciphers),
             attribute.qualifiedTable(),
             attribute.column(),
-            List.of(attribute.place().id()),
+            attribute.place().id(),
             row == null
                 ? Map.of()
                 : Map.of(

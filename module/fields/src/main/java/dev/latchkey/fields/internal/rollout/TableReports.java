@@ -310,7 +310,7 @@ final class TableReports {
       Questions questions = new Questions(connection);
       List<List<String>> groups =
           questions
-              .ask("its duplicates", () -> rows.duplicates(key, column.id().get(0), unfilled))
+              .ask("its duplicates", () -> rows.duplicates(key, RowScan.idOf(column), unfilled))
               .orElse(List.of());
       if (!questions.failures().isEmpty()) {
         findings.add(
@@ -388,7 +388,7 @@ final class TableReports {
             .filter(Position::isEstablished)
             .isPresent(),
         attribute.storage().mapping(),
-        List.of(attribute.place().id()),
+        attribute.place().id(),
         List.of(),
         index(attribute, Dialects.ddl(connection)),
         attribute.storage().decimal());

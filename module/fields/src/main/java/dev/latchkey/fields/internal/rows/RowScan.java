@@ -52,7 +52,7 @@ public record RowScan(Connection connection) {
     new RowQueries(connection)
         .all(
             "select %1$s, %2$s from %3$s where %2$s is not null order by %1$s"
-                .formatted(column.id().get(0), column.name(), column.table()),
+                .formatted(idOf(column), column.name(), column.table()),
             row -> {
               byte[] stored = isText ? row.getString(2).getBytes(UTF_8) : row.getBytes(2);
               if (!fits.test(column.sizeOf(stored.length)) && !column.form().isCiphertext(stored)) {
@@ -63,6 +63,11 @@ public record RowScan(Connection connection) {
               }
             });
     return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
+  }
+
+  /** Returns the expression that names a row, such as {@code 7/1} for an ID of two columns. */
+  public static String idOf(ColumnNeeds column) {
+    return column.id().stream().reduce("concat(concat(%s, '/'), %s)"::formatted).orElseThrow();
   }
 
   public boolean lacksIndexes(ColumnNeeds column, String index, boolean hasConverter)

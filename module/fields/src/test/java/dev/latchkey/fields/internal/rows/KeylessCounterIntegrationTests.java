@@ -49,7 +49,7 @@ class KeylessCounterIntegrationTests {
     return new AttributeDescription(
         "Customer.scan",
         byte[].class,
-        new AttributeDescription.Place(null, table, "scan", "id", true),
+        new AttributeDescription.Place(null, table, "scan", List.of("id"), true),
         new AttributeDescription.Encryption("customers", null, "", Plaintext.ACCEPT, null),
         new AttributeDescription.Storage(form, AttributeColumn.Mapping.PLAIN, null),
         null,

@@ -91,6 +91,12 @@ public class Dialect implements Syntax {
     }
   }
 
+  /** Returns the quoted columns of a primary key; none if there is no such table or key. */
+  public List<String> primaryKey(SqlName table) throws SQLException {
+    Relation found = find(table);
+    return found == null ? List.of() : queries.primaryKey(found);
+  }
+
   /** Whether this user may select columns. */
   public boolean mayRead(SqlName table, List<String> columns) throws SQLException {
     try {

@@ -166,6 +166,16 @@ public record Queries(Connection connection) {
             }));
   }
 
+  List<String> primaryKey(Relation table) throws SQLException {
+    return read(
+            connection.getMetaData().getPrimaryKeys(table.catalog(), table.schema(), table.name()),
+            row -> Map.entry(row.getInt("KEY_SEQ"), quoted(row.getString("COLUMN_NAME"))))
+        .stream()
+        .sorted(Map.Entry.comparingByKey())
+        .map(each -> each.getValue().toString())
+        .toList();
+  }
+
   List<ForeignKey> foreignKeys(Location column) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     Relation table = column.table();

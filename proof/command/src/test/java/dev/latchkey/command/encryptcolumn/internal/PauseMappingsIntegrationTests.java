@@ -27,6 +27,7 @@ import org.hibernate.metamodel.mapping.BasicValuedModelPart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -36,7 +37,9 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Hibernate and startup confirm what a pause does to quoted names and to embeddables. */
+/**
+ * Hibernate and startup confirm what a pause does to quoted names, embeddables and composite IDs.
+ */
 class PauseMappingsIntegrationTests {
 
   private final String schema = "s" + UUID.randomUUID().toString().replace("-", "");
@@ -48,7 +51,13 @@ class PauseMappingsIntegrationTests {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void preparesTheColumnsThatHibernateMaps(boolean isPostgres) throws Exception {
-    create(isPostgres, Mappings.User.class, Mappings.Purchase.class, Mappings.Delivery.class);
+    create(
+        isPostgres,
+        Mappings.User.class,
+        Mappings.Purchase.class,
+        Mappings.Delivery.class,
+        Mappings.Address.class,
+        Mappings.Door.class);
     execute(
         """
         create table "user" (id bigint primary key, "eMail" varchar(99) unique, street_name varchar(99),
@@ -68,7 +77,7 @@ class PauseMappingsIntegrationTests {
     jdbc.execute(Files.readString(project.resolve("V2.sql")));
 
     List<AttributeDescription> attributes =
-        Rollout.quotedFor(
+        Rollout.locatedIn(
             jdbc.getDataSource(),
             EncryptedAttributes.in(
                 EncryptedAttributes.buildOutput(project),
@@ -101,9 +110,46 @@ class PauseMappingsIntegrationTests {
         .isThrownBy(() -> execute("insert into \"user\" (id, \"eMail\") values (2, 'Ann@a')"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, com.example.mappings.Mappings$EmbeddedLine",
+    "false, com.example.mappings.Mappings$LineWithIdClass"
+  })
+  void preparesATableWithACompositeId(boolean isPostgres, Class<?> entity) throws Exception {
+    create(isPostgres, entity, Mappings.Position.class);
+    execute(
+        """
+        create table line (order_id bigint, line_number int, email varchar(99) unique,
+          primary key (order_id, line_number));
+        insert into line values (7, 1, 'ann@a'), (7, 2, 'bob@a')
+        """);
+    if (isPostgres) {
+      execute("insert into line values (7, 3, 'Ann@a')");
+      assertThat(pause().out()).contains("id 7/1 = 7/3").doesNotContain("Saved to");
+      execute("delete from line where line_number = 3");
+    }
+    assertThat(Run.in(project, "encrypt-column").out()).doesNotContain("was not examined");
+
+    Run run = pause();
+
+    assertThat(run.out()).as("%s", run).contains("Saved to").doesNotContain("leaves out");
+    jdbc.execute(Files.readString(project.resolve("V2.sql")));
+    application(entity, Mappings.Position.class)
+        .withPropertyValues("spring.jpa.hibernate.ddl-auto=validate")
+        .run(context -> assertThat(context.getBean(TableProblems.class).problems()).isEmpty());
+  }
+
+  @Test
+  void leavesOutACompositeIdIfItsTableHasNoPrimaryKey() throws IOException {
+    create(true, Mappings.EmbeddedLine.class, Mappings.Position.class);
+    execute("create table line (order_id bigint, line_number int, email varchar(99))");
+
+    assertThat(pause().out()).contains("leaves out").doesNotContain("Saved to");
+  }
+
   @Test
   void letsOneStartupLogAllStatementsOfAnotherMapping() throws IOException {
-    create(true, Mappings.Site.class);
+    create(true, Mappings.Site.class, Mappings.Address.class, Mappings.Door.class);
     execute(
         "create table site (id bigint primary key, at_street_name varchar(255) unique, at_door_code varchar(9))");
     assertThat(pause().out())
@@ -172,7 +218,7 @@ class PauseMappingsIntegrationTests {
     return project.resolve("application.properties");
   }
 
-  private void create(boolean isPostgres, Class<?>... entities) throws IOException {
+  private void create(boolean isPostgres, Class<?>... classes) throws IOException {
     String server = isPostgres ? PostgresServer.shared().url() : MariaDbServer.shared().url();
     String user = isPostgres ? "postgres" : "root";
     new JdbcTemplate(new DriverManagerDataSource(server, user, ""))
@@ -190,13 +236,11 @@ class PauseMappingsIntegrationTests {
             "spring.datasource.url=" + url,
             "spring.datasource.username=" + user,
             "latchkey.store.type=memory"));
-    Path classes = Files.createDirectories(project.resolve("target/classes"));
-    for (Class<?> type :
-        Stream.concat(Stream.of(entities), Stream.of(Mappings.Address.class, Mappings.Door.class))
-            .toList()) {
+    Path output = Files.createDirectories(project.resolve("target/classes"));
+    for (Class<?> type : classes) {
       String name = "Mappings$%s.class".formatted(type.getSimpleName());
       try (InputStream compiled = type.getResourceAsStream(name)) {
-        Files.copy(compiled, classes.resolve(name));
+        Files.copy(compiled, output.resolve(name));
       }
     }
   }
