@@ -35,13 +35,13 @@ import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.SignatureKeys;
+import dev.latchkey.key.internal.token.JwkSets;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RequestedAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
-import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.property.internal.ActionLifecycle;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
@@ -280,7 +280,10 @@ final class Action {
       return Report.error(
           ExitCode.INVALID,
           "'%s' is not a keyset of PublicKeySign".formatted(name),
-          "Name a keyset with a template such as ED25519_RAW. To publish the keys of tokens, set jwks.path of their keyset.");
+          rotation.keyset(name).filter(it -> JwkSets.canHold(it.template())).isPresent()
+              ? "To publish its keys, add the dependency dev.latchkey:latchkey-jwks, and set latchkey.keysets.%s.jwks.path."
+                  .formatted(name)
+              : "Name a keyset with a template such as ED25519_RAW.");
     }
     return new Report(ExitCode.DONE, SignatureKeys.asPem(keyset), SignatureKeys.asJwkSet(keyset));
   }
@@ -443,20 +446,11 @@ final class Action {
   private List<Problem> openProblems() {
     List<Problem> all = problems.current();
     Predicate<Problem> isOwn =
-        it -> it.name() == null || arguments.name().map(name -> concerns(it, name)).orElse(true);
+        it -> it.name() == null || arguments.name().map(it::concerns).orElse(true);
     boolean awaitsKeys = all.stream().filter(isOwn).anyMatch(MissingKeys::areAwaitedBy);
     return all.stream()
         .filter(isOwn.or(it -> awaitsKeys && MissingKeys.areReportedBy(it)))
         .toList();
-  }
-
-  /** Keysets that share another database have one entry, with the name of the first. */
-  private boolean concerns(Problem problem, String name) {
-    return name.equals(problem.name())
-        || (problem.kind().equals(Databases.KEYSET_SHARED)
-            && owners()
-                .flatMap(it -> it.problems().stream())
-                .anyMatch(it -> it.kind().equals(problem.kind())));
   }
 
   private Remedy advice(Remedy remedy) {

@@ -242,7 +242,7 @@ final class StatusText {
     keysets.forEach(
         (name, keyset) -> {
           if (problems.stream()
-              .anyMatch(it -> name.equals(it.name()) && it.severity() != Severity.INFO)) {
+              .anyMatch(it -> it.concerns(name) && it.severity() != Severity.INFO)) {
             return;
           }
           List<Step> steps = new ArrayList<>(steps(name, problems));

@@ -88,6 +88,35 @@ final class BackupActionTests {
   }
 
   @Test
+  void reportsAMissingBackupForEachKeysetThatItConcerns() throws IOException {
+    shop.deploy();
+
+    for (String keyset : List.of("orders", "tokens")) {
+      Result status = shop.act("action=status", "keyset=" + keyset);
+      assertThat(status.out()).containsOnlyOnce("CRITICAL").contains("no backup is recorded");
+      assertThat(status.code()).isEqualTo(4);
+      assertThat(shop.act("action=rotate", "keyset=" + keyset, "force=true").out())
+          .contains("no backup is recorded");
+    }
+
+    backUp();
+    assertThat(shop.act("action=status", "keyset=tokens").code()).isZero();
+  }
+
+  @Test
+  void keepsTheMissingBackupOfNewKeysetsFromOneThatIsBackedUp() throws IOException {
+    shop.deploy();
+    backUp();
+    shop.properties.add("latchkey.keysets.cards.template=AES256_GCM");
+    shop.properties.add("latchkey.keysets.notes.template=AES256_GCM");
+    shop.deploy();
+
+    assertThat(shop.act("action=status", "keyset=notes").code()).isEqualTo(4);
+    assertThat(shop.act("action=status", "keyset=cards").code()).isEqualTo(4);
+    assertThat(shop.act("action=status", "keyset=orders").code()).isZero();
+  }
+
+  @Test
   void leavesOutAnInheritedPasswordThatARotatingSecretReplaces() throws IOException {
     shop.secrets.write("secret/rotating", Map.of("password", "canary"), 0);
     shop.properties.addAll(

@@ -6,6 +6,8 @@ import dev.latchkey.action.internal.Shop.Result;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class PublicKeysActionTests {
@@ -54,6 +56,18 @@ class PublicKeysActionTests {
 
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.out()).contains("'tokens' is not a keyset of PublicKeySign", "jwks.path");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JWT_HS256", "AES256_GCM"})
+  void advisesNoJwkSetThatStartupRefuses(String template) {
+    shop.properties.add("latchkey.keysets.other.template=" + template);
+    shop.deploy();
+
+    Result result = shop.act("action=public-keys", "keyset=other");
+
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.out()).contains("ED25519_RAW").doesNotContain("jwks");
   }
 
   @Test

@@ -100,6 +100,11 @@ public record Problem(
     return Subject.withShared(subject == null ? List.of() : List.of(subject), finding);
   }
 
+  /** Returns whether one of its {@linkplain #subjects subjects} has this name. */
+  public boolean concerns(String name) {
+    return subjects().stream().anyMatch(it -> it.name().equals(name));
+  }
+
   /** The subject and the finding. */
   public Text message() {
     return subject == null || subject.begins(finding)
