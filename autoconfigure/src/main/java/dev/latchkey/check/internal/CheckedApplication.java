@@ -12,9 +12,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *
  * @param directory its working directory
  * @param environmentWith copies its environment, with other values for some properties
+ * @param withSecrets its properties, whose references are read on demand
  * @param embeddedStore opens the store that it uses in development
  */
 record CheckedApplication(
     Path directory,
     Function<Map<String, Object>, ConfigurableEnvironment> environmentWith,
+    ConfigurableEnvironment withSecrets,
     Supplier<Backend> embeddedStore) {}

@@ -34,8 +34,10 @@ public final class ConfigurationCheck {
   public ConfigurationCheck(
       Path directory,
       Function<Map<String, Object>, ConfigurableEnvironment> environmentWith,
+      ConfigurableEnvironment withSecrets,
       Supplier<Backend> embeddedStore) {
-    this.application = new CheckedApplication(directory, environmentWith, embeddedStore);
+    this.application =
+        new CheckedApplication(directory, environmentWith, withSecrets, embeddedStore);
   }
 
   /** Refuses unknown properties, but not those of modules that only the application has. */

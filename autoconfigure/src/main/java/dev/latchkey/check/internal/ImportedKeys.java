@@ -12,6 +12,8 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
@@ -29,10 +31,13 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.StringUtils;
 
 /** Determines where the keys of a keyset come from. */
 final class ImportedKeys {
+
+  private static final String PROPERTY = "property:";
 
   private final Keyset keyset;
   private final CheckedApplication application;
@@ -56,7 +61,7 @@ final class ImportedKeys {
    * @throws LatchkeyException if it would fail to import the keyset
    */
   String origin(Backend store) {
-    Optional<ImportRehearsal> rehearsal = rehearsal();
+    Optional<ImportRehearsal> rehearsal = rehearsal(/* exists= */ false);
     if (text("import-from").isPresent()) {
       List<Problem> doubts = new ArrayList<>();
       Optional<String> obstacle =
@@ -64,7 +69,7 @@ final class ImportedKeys {
               .map(it -> it.start(keyset.id(), template(), doubts::add))
               .orElse(
                   Optional.of(
-                      "a property of the import has a placeholder that only the application resolves"));
+                      "a property of the import has a value that only the application knows"));
       return "will be imported by the first startup"
           + obstacle
               .map("; whether that will succeed is not checked: "::concat)
@@ -84,7 +89,7 @@ final class ImportedKeys {
    * @throws LatchkeyException if the keyset lacks keys of its source
    */
   String requireIn(KeysetSnapshot held) {
-    Optional<ImportRehearsal> rehearsal = rehearsal();
+    Optional<ImportRehearsal> rehearsal = rehearsal(/* exists= */ true);
     if (text("import-from").isEmpty()) {
       return "";
     }
@@ -137,29 +142,26 @@ final class ImportedKeys {
   }
 
   /**
-   * Returns a trial of the import; empty without a source, or if the source has a placeholder that
-   * only the application can resolve.
+   * Returns a trial of the import; empty without a source, or if only the application knows one of
+   * its values.
    *
+   * @param exists whether the keyset exists
    * @throws LatchkeyException if startup would refuse the properties of the import
    */
-  private Optional<ImportRehearsal> rehearsal() {
+  private Optional<ImportRehearsal> rehearsal(boolean exists) {
     Optional<String> source = text("import-from");
-    Optional<String> sample = text("import-sample-token");
-    Optional<String> secret =
-        source
-            .filter(it -> sample.isPresent() && it.startsWith("property:"))
-            .map(
-                it ->
-                    properties.resolvePlaceholders(
-                        "${" + it.substring("property:".length()) + "}"));
-    if (Stream.of(source, text("import-password"), sample, secret)
-        .flatMap(Optional::stream)
-        .anyMatch(it -> it.contains("${"))) {
+    if (source.filter(it -> it.contains("${")).isPresent()
+        || Stream.of("import-password", "import-sample-token")
+            .anyMatch(it -> text(it).isPresent() && secretOption(it).isEmpty())) {
       return Optional.empty();
     }
-    ConfigurableEnvironment withoutServer =
-        application.environmentWith().apply(Map.of(StoreChoice.VAULT, ""));
-    StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
+    Optional<String> property =
+        source.filter(it -> it.startsWith(PROPERTY)).map(it -> it.substring(PROPERTY.length()));
+    ConfigurableEnvironment environment =
+        property.isPresent()
+            ? application.withSecrets()
+            : application.environmentWith().apply(Map.of(StoreChoice.VAULT, ""));
+    StoreContext context = new StoreContext(environment, Clock.systemUTC(), null);
     return ImportFrom.of(
             prefix(),
             source.orElse(null),
@@ -168,13 +170,46 @@ final class ImportedKeys {
             bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
             new KeyOptions(
                 bind("import-encoding", Bindable.of(SecretEncoding.class)).orElse(null),
-                text("import-password").orElse(null),
+                secretOption("import-password").orElse(null),
                 text("import-alias").orElse(null),
                 text("import-kid").orElse(null),
                 bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false),
-                sample.orElse(null)),
+                secretOption("import-sample-token").orElse(null)),
             keyset.access().owns())
+        .filter(_ -> property.isEmpty() || isKnown(property.get(), exists))
         .map(from -> new ImportRehearsal(from, application.directory(), context));
+  }
+
+  /**
+   * Returns whether the command has the value that the application imports. A server's variable may
+   * replace a default. It may also have replaced the plain value when an existing keyset was
+   * imported. Only a sample token asks to try these values anyway.
+   */
+  private boolean isKnown(String property, boolean exists) {
+    if (secret(property).isEmpty()) {
+      return false;
+    }
+    String text =
+        EffectiveProperty.find(property, properties).map(it -> it.getValue().toString()).orElse("");
+    boolean isStored = properties.resolvePlaceholders(text).contains("${");
+    return isStored
+        || hasSampleToken()
+        || (!exists && Placeholders.namesIn(text).allMatch(properties::containsProperty));
+  }
+
+  private Optional<String> secretOption(String name) {
+    return text(name)
+        .flatMap(it -> it.contains("${") ? secret(prefix() + "." + name) : Optional.of(it));
+  }
+
+  /** A reference that cannot be read is reported with the other references. */
+  private Optional<String> secret(String property) {
+    try {
+      return Optional.ofNullable(application.withSecrets().getProperty(property))
+          .filter(StringUtils::hasLength);
+    } catch (LatchkeyException | PlaceholderResolutionException ex) {
+      return Optional.empty();
+    }
   }
 
   private Optional<String> text(String name) {

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /**
- * Does with the source of an import what startup would do, and stores nothing. It opens only files
- * that need no KMS, and embedded stores: other sources need the application's archive, beans or
- * logins.
+ * Does with the source of an import what startup would do, and stores nothing. It opens only
+ * properties, files that need no KMS, and embedded stores: other sources need the application's
+ * archive, beans or logins.
  */
 public final class ImportRehearsal {
 
@@ -81,10 +81,7 @@ public final class ImportRehearsal {
   }
 
   private boolean isOpenable() {
-    // A property is often set only where the application runs, so it is read only on request.
-    boolean requested =
-        from.kind() == ImportFrom.Kind.PROPERTY && from.options().sampleToken() != null;
-    return (from.hasPath() || requested) && from.key() == null;
+    return (from.hasPath() || from.kind() == ImportFrom.Kind.PROPERTY) && from.key() == null;
   }
 
   private @Nullable ImportedStore store() {

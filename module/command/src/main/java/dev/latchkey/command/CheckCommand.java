@@ -267,6 +267,7 @@ final class CheckCommand implements Callable<Integer> {
           new ConfigurationCheck(
               project.directory(),
               values -> Environments.overridden(environment, values),
+              login.withSecrets(project.environment()),
               () -> project.openEmbedded(project.embeddedStore(environment)));
       for (Keyset each : keysets) {
         Access access = new Access(List.of(each), List.of());

@@ -42,7 +42,7 @@ final class KeysetLogin implements AutoCloseable {
   /** Fails as {@link ApplicationKeysets#connect} does. */
   void connect(Backend store) {
     ConfigurableEnvironment environment = project.environment();
-    new ApplicationKeysets(environment).connect(store, () -> database(environment));
+    new ApplicationKeysets(environment).connect(store, () -> database(withSecrets(environment)));
   }
 
   /** Whether the database has refused the login, or did not answer. */
@@ -50,8 +50,13 @@ final class KeysetLogin implements AutoCloseable {
     return hasFailed;
   }
 
-  private DataSource database(ConfigurableEnvironment environment) {
+  /** Lets an environment resolve its references, and returns it. */
+  ConfigurableEnvironment withSecrets(ConfigurableEnvironment environment) {
     new PropertyLookups(environment, sources.andThen(this::readOnly)).answerIn(environment);
+    return environment;
+  }
+
+  private DataSource database(ConfigurableEnvironment environment) {
     try {
       return watched(new ApplicationDatabase(project, console).open(environment, null));
     } catch (PlaceholderResolutionException ex) {

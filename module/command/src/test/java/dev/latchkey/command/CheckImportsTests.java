@@ -144,6 +144,55 @@ class CheckImportsTests {
     assertThat(check.code()).isEqualTo(code);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "${vault@secret/shop#jwt.secret}, JWT_HS512, PROBLEM  keyset tokens",
+    "${JWT_SECRET:${vault@secret/shop#jwt.secret}}, JWT_HS512, PROBLEM  keyset tokens",
+    "${vault@secret/shop#jwt.secret}, JWT_ES256, PROBLEM  keyset tokens",
+    "canary, JWT_HS256, PROBLEM  keyset tokens",
+    "${vault@secret/shop#other}, JWT_HS512, is not checked",
+    "${vault@secret/shop?generate=32#new}, JWT_HS512, is not checked",
+    "${JWT_SECRET}, JWT_HS512, is not checked",
+    "${JWT_SECRET:canary}, JWT_HS512, is not checked"
+  })
+  void rehearsesAnImportWhoseSecretItCanRead(String value, String template, String result)
+      throws IOException {
+    Run check = checkTokens(value, template);
+
+    assertThat(check.out()).contains(result).doesNotContain("canary");
+  }
+
+  @Test
+  void acceptsAStoredSecretThatFitsItsTemplate() throws IOException {
+    assertThat(checkTokens("${vault@secret/shop#jwt.secret}", "JWT_HS256").out().lines())
+        .contains("ok       keyset tokens: will be imported by the first startup", "No problems");
+  }
+
+  private Run checkTokens(String value, String template) throws IOException {
+    String store =
+        """
+        spring.application.name=shop
+        latchkey.store.type=file
+        latchkey.store.file.directory=old
+        latchkey.store.file.key=%s
+        """
+            .formatted(keys.resolve("store.key").toString().replace('\\', '/'));
+    Path file = project.resolve("application.properties");
+    Files.writeString(file, store + "jwt.secret=" + "canary-Zk48!".repeat(3));
+    assertThat(Run.in(project, "migrate", "--apply").out()).contains("Wrote secret/shop");
+    Files.writeString(
+        file,
+        store
+            + """
+            jwt.secret=%s
+            latchkey.keysets.tokens.template=%s
+            latchkey.keysets.tokens.import-from=property:jwt.secret
+            latchkey.keysets.tokens.import-encoding=text
+            """
+                .formatted(value, template));
+    return Run.in(project, "check");
+  }
+
   private Run checkWith(String properties) throws IOException {
     Files.writeString(
         project.resolve("application.properties"),
