@@ -140,6 +140,24 @@ class MigrateJasyptTests {
         .doesNotContain("${vault@", "- com.github.ulisesbocchio");
   }
 
+  @Test
+  void doesNotBlameThePasswordForTwoCiphertextsInOneValue() throws IOException {
+    TestProject project =
+        new TestProject(home.resolve("shop"))
+            .resource(
+                "application.properties",
+                "api.login=%s:%s\napi.token=%1$s"
+                    .formatted(encrypted("ann"), encrypted("Zk48qLp2")));
+    Path password = Files.writeString(home.resolve("password"), "m4ster");
+
+    Run run = project.run("migrate", "--jasypt-password-file", password.toString());
+
+    assertThat(run.out())
+        .as("%s", run)
+        .contains("api.login: a part of it is encrypted with jasypt", "#api.token}")
+        .doesNotContain("#api.login");
+  }
+
   /** Encrypts with the password {@code m4ster}, as version 4 of the starter does. */
   static String encrypted(String text) {
     StandardPBEStringEncryptor jasypt = new StandardPBEStringEncryptor();

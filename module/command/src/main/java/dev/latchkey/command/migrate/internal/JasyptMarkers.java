@@ -31,7 +31,7 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
     return values;
   }
 
-  /** Returns the text between the markers, if the whole value is encrypted. */
+  /** Returns the text between the markers, if the whole value is one ciphertext. */
   Optional<String> ciphertext(String value) {
     String text = value.strip();
     for (String prefix : prefixes) {
@@ -40,7 +40,10 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
             && text.length() > prefix.length() + suffix.length()
             && text.startsWith(prefix)
             && text.endsWith(suffix)) {
-          return Optional.of(text.substring(prefix.length(), text.length() - suffix.length()));
+          String inner = text.substring(prefix.length(), text.length() - suffix.length());
+          boolean hasSeveral =
+              inner.contains(suffix) && inner.indexOf(prefix, inner.indexOf(suffix)) >= 0;
+          return hasSeveral ? Optional.empty() : Optional.of(inner);
         }
       }
     }
