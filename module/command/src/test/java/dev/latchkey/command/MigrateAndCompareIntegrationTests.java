@@ -73,6 +73,25 @@ class MigrateAndCompareIntegrationTests {
     assertThatThrownBy(() -> compare("")).hasMessageContaining("JWT_SECRET is empty");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\nspring.config.import: optional:file:.env[.properties]"})
+  void movesTheVariablesOfAServerAfterARunOnALaptop(String imported) throws IOException {
+    String main = "spring.application.name: shop\njwt.secret: ${JWT_SECRET}" + imported;
+    project
+        .resource("application.yml", main)
+        .resource("application-dev.yml", EMBEDDED.replace("~", home.toString()))
+        .file(".env", "JWT_SECRET=Zk48qLp2-laptop");
+
+    assertThat(run("migrate --profiles dev --apply").out())
+        .containsSubsequence("Keep their placeholders", "--env-file FILE", "\nJWT_SECRET\n")
+        .doesNotContain("Wrote", "secret put secret/");
+    assertThat(project.resource("application.yml")).hasContent(main);
+
+    seal();
+    assertThat(pipe("JWT_SECRET", "--apply").out()).contains("keep all others:\nJWT_SECRET\n");
+    assertThat(compare(SECRET)).contains("Comparison: equal");
+  }
+
   @Test
   void readsOnlyKeyValueEnginesOfVault() {
     String kv = server.mountKv(1);

@@ -112,15 +112,15 @@ class MigrateLayoutsTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ":", ":placeholder", ":changeme", ":#{null}"})
-  void printsTheCommandForASecretInAVariableAlsoIfOthersMove(String fallback) {
+  void keepsThePlaceholderOfASecretInAVariableAlsoIfOthersMove(String fallback) {
     app.resource(
         "application.properties",
         SECRET + "jwt.secret=${JWT_SECRET%s}\nshop.show-password=${SHOW:true}".formatted(fallback));
 
     assertThat(run(app, "migrate").out())
-        .containsPattern("secret put secret/\\S+ jwt.secret")
-        .contains("remove the variable", "+ spring.datasource.password")
-        .doesNotContain("looks like an example", "show-password");
+        .containsSubsequence(
+            "+ spring.datasource.password", "Keep their placeholders", "JWT_SECRET")
+        .doesNotContain("secret put", "looks like an example", "show-password");
   }
 
   @Test

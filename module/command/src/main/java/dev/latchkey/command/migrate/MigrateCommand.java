@@ -9,6 +9,7 @@ import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
@@ -137,8 +138,16 @@ public final class MigrateCommand implements Callable<Integer> {
       }
     }
     print(
-        "Environment variables supply these secrets. To move one, run its command. Then set the property to\nthe printed reference, in the configuration file that names the store. Deploy that file with the\nvariable still set. The application's log compares both only if the variable has the property's name.\nOtherwise, the stored value applies immediately, so check it first. Afterwards, remove the variable:\n",
-        plan.inVariables().stream().map("    "::concat).toList());
+        """
+        Variables supply these secrets. Keep their placeholders, and the values on this machine. To move a server's
+        values, set up its profile, and pass its variables to `%s`:\
+        """
+            .formatted(
+                project
+                    .advice()
+                    .with(new Selection(List.of("PROFILE"), null))
+                    .command("migrate", "--env-file", "FILE")),
+        plan.inVariables());
     console.print(variableAdvice);
     console.print(profiles);
     printDefaults(plan.defaults());

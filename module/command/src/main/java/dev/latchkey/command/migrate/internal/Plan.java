@@ -302,9 +302,7 @@ public final class Plan {
                 .noneMatch(variables::supply));
   }
 
-  /**
-   * A command for each secret in an environment variable, which stores it in the embedded store.
-   */
+  /** The variables that supply secrets, if the store is this machine's embedded store. */
   public List<String> inVariables() {
     return List.copyOf(inVariables);
   }
@@ -510,8 +508,7 @@ public final class Plan {
     if (!defaults.stay()
         && rules.isSecretInVariable(setting)
         && obstacle(setting, activation).isEmpty()) {
-      inVariables.add(
-          advice.command("secret", "put", target, field(setting, ValuePart.whole(value))));
+      Use.in(setting).map(Use::name).forEach(inVariables::add);
       advised.add(setting);
     }
     Optional<String> encrypted = markers.ciphertext(value);
