@@ -36,6 +36,7 @@ final class ClientConnector<T> implements Connector {
   private final RawProperties properties;
   private final Set<ClientSecret> checked = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
+  private final SharedLogin sharedLogin = new SharedLogin();
 
   ClientConnector(
       SecretClient<T> client, ConfigurableListableBeanFactory beans, Environment environment) {
@@ -51,8 +52,27 @@ final class ClientConnector<T> implements Connector {
     return client;
   }
 
-  ClientSecrets clientSecrets() {
-    return secrets;
+  SharedLogin sharedLogin() {
+    return sharedLogin;
+  }
+
+  /** Returns whether this kind can have several beans, and one of them has no secret. */
+  boolean hasBeanWithoutSecret() {
+    try {
+      return client.namedPrefix() != null && withSecret().count() < secrets.beanNames().size();
+    } catch (LatchkeyException _) {
+      return false; // connecting the client reports this error, apart from any binding
+    }
+  }
+
+  /** Creates the beans with a secret, and returns whether the shared login was theirs. */
+  boolean replacesSharedLogin() {
+    withSecret().filter(each -> !beans.isCurrentlyInCreation(each)).forEach(beans::getBean);
+    return sharedLogin.isReplaced();
+  }
+
+  private Stream<String> withSecret() {
+    return secrets.beanNames().stream().filter(each -> secrets.of(each).isPresent());
   }
 
   @Override
@@ -94,9 +114,19 @@ final class ClientConnector<T> implements Connector {
 
   /** Returns the credentials, unless the client is left alone. */
   Optional<RotatingCredentials> connect(Object instance, String bean) {
-    return secrets.isEmpty()
-        ? Optional.empty()
-        : secrets.of(bean).flatMap(secret -> connect(client.type().cast(instance), bean, secret));
+    if (secrets.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<RotatingCredentials> credentials =
+        secrets.of(bean).flatMap(secret -> connect(client.type().cast(instance), bean, secret));
+    if (credentials.isEmpty()) {
+      sharedLogin.leaveIn(instance, bean);
+    }
+    // not before: a bean with a secret may turn out to wrap one without
+    if (sharedLogin.hasUnreadPart() && withSecret().allMatch(asked::contains)) {
+      sharedLogin.requireReadable();
+    }
+    return credentials;
   }
 
   private Optional<RotatingCredentials> connect(T instance, String bean, ClientSecret secret) {
@@ -114,6 +144,7 @@ final class ClientConnector<T> implements Connector {
             .filter(StringUtils::hasText)
             .map(read::withInheritedUsername)
             .orElse(read);
+    sharedLogin.removeFrom(client instanceof BootLogin boot ? boot.holderIn(instance) : instance);
     client.connect(instance, bean, credentials);
     if (checked.add(secret)) {
       warnOfIgnoredSettings(secret, hasUsername);

@@ -70,11 +70,6 @@ final class ClientSecrets {
         : primary.filter(secret -> isPrimary(bean, secret));
   }
 
-  /** Returns whether a bean is a client of this kind, and has no secret. */
-  boolean lacksSecret(Object bean, String name) {
-    return client.beanType().isInstance(bean) && beanNames().contains(name) && of(name).isEmpty();
-  }
-
   /** Whether the bean is the one that is injected if nothing more is said. */
   private boolean isPrimary(String bean, ClientSecret secret) {
     List<String> remaining = prefer(beanNames(), this::isDefaultCandidate);

@@ -1,10 +1,12 @@
 package dev.latchkey.client;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReplacedLogins;
 import dev.latchkey.property.internal.EffectiveProperty;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -14,8 +16,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 
 /**
- * Binds {@link ReplacedLogins} as if they were not set, and so resolves none of them. A login is
- * bound after all if a client without a rotating secret can get it too.
+ * Binds {@link ReplacedLogins} as if they were not set, and so resolves none of them. If a pool or
+ * a mail sender has no rotating secret, the login of its kind is a {@link SharedLogin} instead.
  */
 final class InheritedLoginsBindHandler extends AbstractBindHandler {
 
@@ -24,8 +26,11 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
   private static final Set<String> LAST_ELEMENTS =
       Set.of("password", "username", "user", "url", "clientsecret", "config", "sasl.jaas.config");
 
+  private static final Set<String> MIGRATION_TOOLS = Set.of("flyway", "liquibase");
+
   private final RawProperties properties;
   private final SecretClients clients;
+  private final Map<ConfigurationPropertyName, SharedLogin> shared = new HashMap<>();
 
   InheritedLoginsBindHandler(BindHandler parent, RawProperties properties, SecretClients clients) {
     super(parent);
@@ -38,21 +43,48 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
       ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Bindable<T> started = super.onStart(name, target, context);
     if (!SPRING.isAncestorOf(name)
-        || !LAST_ELEMENTS.contains(name.getLastElement(Form.UNIFORM))
+        || !LAST_ELEMENTS.contains(field(name))
         || EffectiveProperty.find(name, properties.relaxed()).isEmpty()) {
       return started;
     }
-    ReplacedLogins logins = ReplacedLogins.in(properties);
-    Predicate<String> isSkipped = each -> logins.contain(each) && logins.isInherited(each);
-    String client = logins.clientOf(name.toString()).orElse(null);
-    if (client == null || clients.share(client, isSkipped)) {
+    String client = ReplacedLogins.in(properties).clientOf(name.toString()).orElse(null);
+    if (client == null) {
       return started;
     }
-    if (name.getLastElement(Form.UNIFORM).equals("password") && isSkipped.test(name.toString())) {
-      clients.skipPassword(name.getParent().toString(), client);
+    ClientConnector<?> sharing = clients.sharingLoginOf(client).orElse(null);
+    if (sharing != null && !MIGRATION_TOOLS.contains(name.getElement(1, Form.UNIFORM))) {
+      shared.put(name, sharing.sharedLogin());
+      return started;
+    }
+    if (sharing != null && !sharing.replacesSharedLogin()) {
+      return started; // the tool points to the database of a pool without a secret
     }
     // Liquibase's properties refuse a name that is left unbound.
     super.onSuccess(name, target, context, "");
     return null;
+  }
+
+  @Override
+  public @Nullable Object onSuccess(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+    SharedLogin login = shared.get(name);
+    if (login != null) {
+      login.noteBound(field(name), result);
+    }
+    return super.onSuccess(name, target, context, result);
+  }
+
+  @Override
+  public @Nullable Object onFailure(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
+      throws Exception {
+    SharedLogin login = shared.get(name);
+    return login != null && error instanceof LatchkeyException failure
+        ? login.noteUnread(field(name), name.toString(), failure)
+        : super.onFailure(name, target, context, error);
+  }
+
+  private static String field(ConfigurationPropertyName name) {
+    return name.getLastElement(Form.UNIFORM);
   }
 }

@@ -3,11 +3,9 @@ package dev.latchkey.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.Modules;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +35,6 @@ public final class SecretClients
 
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
-  private final Set<SkippedPassword> skipped = ConcurrentHashMap.newKeySet();
   private volatile @Nullable List<Connector> connectors;
 
   SecretClients(ConfigurableListableBeanFactory beans, Environment environment) {
@@ -77,14 +74,6 @@ public final class SecretClients
     for (Connector each : connectors()) {
       each.connectBean(bean, name);
     }
-    for (SkippedPassword each : skipped) {
-      Predicate<String> isSkipped = (each.prefix() + ".password")::equals;
-      PasswordReaders readers = new PasswordReaders(beans, environment, isSkipped);
-      severalOf(each.client())
-          .filter(it -> it.lacksSecret(bean, name))
-          .map(it -> readers.wasInjectedInto(name, new HashSet<>(it.beanNames())))
-          .forEach(isBuiltFrom -> each.refuseIfMissingIn(bean, name, isBuiltFrom, environment));
-    }
     return bean;
   }
 
@@ -109,23 +98,11 @@ public final class SecretClients
         .forEach(ClientConnector::warnIfUnused);
   }
 
-  /** Returns whether a client shares a skipped password with a bean that has no secret. */
-  boolean share(String client, Predicate<String> isSkipped) {
-    return severalOf(client)
-        .anyMatch(new PasswordReaders(beans, environment, isSkipped)::includeOneWithout);
-  }
-
-  /** Notes that the binder has skipped the inherited password below one of Boot's prefixes. */
-  void skipPassword(String prefix, String client) {
-    skipped.add(new SkippedPassword(prefix, client));
-  }
-
-  /** Returns the secrets of a client's kind, if that kind can have several beans. */
-  private Stream<ClientSecrets> severalOf(String client) {
+  /** Returns the connector of a client, if another bean of that kind has no secret. */
+  Optional<ClientConnector<?>> sharingLoginOf(String client) {
     return ofClients()
-        .filter(each -> each.client().namedPrefix() != null)
-        .filter(each -> client.startsWith(each.client().prefix()))
-        .map(ClientConnector::clientSecrets);
+        .filter(each -> client.startsWith(each.client().prefix()) && each.hasBeanWithoutSecret())
+        .findFirst();
   }
 
   private Stream<ClientConnector<?>> ofClients() {

@@ -41,6 +41,12 @@ final class HikariSecretClient implements BootLogin, SecretClient<DataSource>, A
   }
 
   @Override
+  public Object holderIn(Object bean) {
+    Object pool = ClassUtils.isPresent(POOL, loader) ? PoolChecks.unwrap((DataSource) bean) : null;
+    return pool != null ? pool : bean;
+  }
+
+  @Override
   public String prefix() {
     return "latchkey.datasource";
   }

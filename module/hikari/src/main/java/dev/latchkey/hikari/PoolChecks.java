@@ -54,7 +54,7 @@ final class PoolChecks {
     return pool;
   }
 
-  private static @Nullable HikariDataSource unwrap(DataSource dataSource) {
+  static @Nullable HikariDataSource unwrap(DataSource dataSource) {
     if (dataSource instanceof HikariDataSource pool) {
       return pool;
     }

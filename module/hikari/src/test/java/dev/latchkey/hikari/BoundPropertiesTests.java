@@ -70,6 +70,8 @@ class BoundPropertiesTests {
   private final List<Class<?>> pools = new ArrayList<>();
   private final Set<String> replaced = new HashSet<>();
 
+  private boolean hasPoolWithoutSecret;
+
   static IntStream seeds() {
     return IntStream.range(0, Integer.getInteger("latchkey.logins.seeds", 40));
   }
@@ -130,7 +132,10 @@ class BoundPropertiesTests {
       profile.put("latchkey.datasource.secret", "db");
     }
     if (profile.containsKey("latchkey.datasource.secret")) {
-      replaced.addAll(List.of("spring.datasource.password", "password of the pool dataSource"));
+      replaced.add("password of the pool dataSource");
+      if (!hasPoolWithoutSecret) {
+        replaced.add("spring.datasource.password");
+      }
     }
   }
 
@@ -142,6 +147,8 @@ class BoundPropertiesTests {
       if (random.nextInt(3) > 0) {
         profile.put(client + ".secret", "db");
         profile.put(prefix + ".password", "");
+      } else {
+        hasPoolWithoutSecret = true;
       }
     }
   }

@@ -40,6 +40,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * The shared file has the developers' login, and the profile {@code prod} adds a rotating secret.
@@ -270,6 +271,26 @@ class InheritedPasswordIntegrationTests {
     }
   }
 
+  @Test
+  void startsBesideAPoolWithoutASecretAlthoughTheInheritedLoginIsDenied(CapturedOutput output)
+      throws IOException {
+    write(
+        "application-prod.properties",
+        twoLines
+            + "app.reports.jdbc-url=%s\napp.reports.username=%2$s\napp.reports.password=of-%2$s"
+                .formatted(database.url(), developer));
+
+    try (ConfigurableApplicationContext context =
+        application(Reports.class).profiles("prod").run()) {
+      assertThat(user(context)).isEqualTo(production);
+      assertThat(TableReaders.user(context.getBean("reports", DataSource.class)))
+          .isEqualTo(developer);
+      assertThat(ConfiguredPolicies.of("application", context.getEnvironment()))
+          .doesNotContain("/dev");
+    }
+    assertThat(output).doesNotContain(mount + "/dev", mount + "/data/dev");
+  }
+
   private ConfigurableApplicationContext start(String profile) {
     return application().profiles(profile).run();
   }
@@ -294,6 +315,7 @@ class InheritedPasswordIntegrationTests {
   static class Migrations {}
 
   @Configuration(proxyBeanMethods = false)
+  @Import(Reports.class)
   static class Pools {
 
     @Bean
@@ -301,6 +323,10 @@ class InheritedPasswordIntegrationTests {
     HikariDataSource orders() {
       return new HikariDataSource();
     }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Reports {
 
     @Bean(defaultCandidate = false)
     @ConfigurationProperties("app.reports")

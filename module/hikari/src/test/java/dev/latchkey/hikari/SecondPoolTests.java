@@ -13,7 +13,9 @@ import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.internal.Inherited;
 import dev.latchkey.test.internal.RecordingSecretSource;
+import java.sql.SQLException;
 import java.time.Clock;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.flyway.autoconfigure.FlywayProperties;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -30,7 +33,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -69,6 +71,7 @@ class SecondPoolTests {
         new MemoryKeysetStore(Clock.systemUTC()),
         new MemoryKeyEncryptionKeys(),
         new RecordingSecretSource()
+            .with("secret/old", "password", "stored")
             .with("secret/db", "username", "app")
             .with("secret/db", "password", "rotating"));
   }
@@ -98,7 +101,7 @@ class SecondPoolTests {
 
   @ParameterizedTest
   @ValueSource(classes = {OwnPrefix.class, Qualified.class, Named.class, BothInOneClass.class})
-  void skipsThePasswordWhenTheOtherPoolHasItsOwn(Class<?> second) {
+  void needsNoReadablePasswordWhenTheOtherPoolHasItsOwn(Class<?> second) {
     runner
         .withUserConfiguration(second)
         .withInitializer(Inherited.properties("spring.datasource.password=" + Inherited.ABSENT))
@@ -108,41 +111,104 @@ class SecondPoolTests {
                     .isEqualTo("own"));
   }
 
-  @Test
-  void refusesThePasswordThatBothPoolsGet() {
-    runner
-        .withUserConfiguration(FromArgument.class)
-        .withInitializer(Inherited.properties("spring.datasource.password=inherited"))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("the pool 'dataSource' also has a password of its own"));
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        FromArgument.class,
+        FromComponent.class,
+        FromContext.class,
+        Replica.class,
+        OtherUser.class
+      })
+  void removesThePasswordThatBothPoolsGetOnlyFromThePoolWithTheSecret(Class<?> second) {
+    Map.of("inherited", "inherited", "${vault@secret/old#password}", "stored")
+        .forEach(
+            (text, password) ->
+                runner
+                    .withUserConfiguration(second)
+                    .withInitializer(Inherited.properties("spring.datasource.password=" + text))
+                    .run(
+                        context -> {
+                          assertThat(
+                                  context.getBean("second", HikariDataSource.class).getPassword())
+                              .isEqualTo(password);
+                          assertUsesOnlyTheSecret(context.getBean("dataSource", DataSource.class));
+                        }));
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {FromComponent.class, FromContext.class, Replica.class})
-  void refusesAPoolWhoseCodeTakesTheLoginWithoutItsPassword(Class<?> second) {
+  @ValueSource(classes = {FromComponent.class, FromContext.class, Replica.class, OtherUser.class})
+  void refusesAPoolWithoutASecretThatGetsAnUnreadablePassword(Class<?> second) {
     ApplicationContextRunner inheriting =
         runner
             .withUserConfiguration(second)
             .withInitializer(
                 Inherited.properties(
-                    "spring.datasource.username=shop", "spring.datasource.password=inherited"));
+                    "spring.datasource.username=shop",
+                    "spring.datasource.password=" + Inherited.ABSENT));
 
     inheriting.run(
         context ->
             assertThat(context)
                 .getFailure()
                 .rootCause()
-                .hasMessageContaining("'second' has the login of spring.datasource without its"));
+                .hasMessageContainingAll(
+                    "'second' has no rotating secret, and its spring.datasource.password cannot be",
+                    "secret/developers"));
     inheriting
         .withPropertyValues("spring.datasource.password=")
         .run(context -> assertThat(context).hasNotFailed());
     inheriting
         .withPropertyValues("latchkey.datasources.second.secret=db")
         .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"inherited", Inherited.ABSENT})
+  void removesThePasswordFromAPoolWhoseWrapperHasTheSecret(String password) {
+    runner
+        .withUserConfiguration(Wrapped.class)
+        .withInitializer(Inherited.properties("spring.datasource.password=" + password))
+        .run(context -> assertUsesOnlyTheSecret(context.getBean(DataSource.class)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "inherited", Inherited.ABSENT})
+  void skipsTheLoginOfAMigrationToolThatPointsToThePoolWithTheSecret(String password) {
+    migrating(password)
+        .withUserConfiguration(OwnPrefix.class)
+        .run(
+            context ->
+                assertThat(context.getBean(FlywayProperties.class))
+                    .extracting(FlywayProperties::getUrl, FlywayProperties::getPassword)
+                    .containsOnlyNulls());
+  }
+
+  @Test
+  void keepsTheLoginOfAMigrationToolThatPointsToThePoolWithoutASecret() {
+    migrating("inherited")
+        .withUserConfiguration(OwnPrimary.class, FromContext.class)
+        .run(
+            context ->
+                assertThat(context.getBean(FlywayProperties.class))
+                    .extracting(FlywayProperties::getUrl, FlywayProperties::getPassword)
+                    .containsExactly("jdbc:postgresql://db.invalid/shop", "inherited"));
+  }
+
+  private ApplicationContextRunner migrating(String password) {
+    return runner
+        .withBean(FlywayProperties.class)
+        .withInitializer(
+            Inherited.properties(
+                "spring.datasource.password=" + password,
+                "spring.flyway.url=${spring.datasource.url}",
+                "spring.flyway.password=${spring.datasource.password}"));
+  }
+
+  private static void assertUsesOnlyTheSecret(DataSource bean) throws SQLException {
+    HikariDataSource pool = bean.unwrap(HikariDataSource.class);
+    assertThat(pool.getPassword()).isNull();
+    assertThat(pool.getCredentialsProvider().getCredentials().getPassword()).isEqualTo("rotating");
   }
 
   @ParameterizedTest
@@ -156,38 +222,24 @@ class SecondPoolTests {
             "app.open.username=" + login[1])
         .withInitializer(
             Inherited.properties(
-                "spring.datasource.username=shop", "spring.datasource.password=inherited"))
+                "spring.datasource.username=shop", "spring.datasource.password=" + Inherited.ABSENT))
         .run(context -> assertThat(context).hasNotFailed());
   }
 
   @Test
-  void refusesAReplicaThatHasLostItsUsernameToo() {
+  void refusesAReplicaThatGetsAnUnreadableUsername() {
     runner
         .withUserConfiguration(Replica.class)
         .withInitializer(
             Inherited.properties(
                 "spring.datasource.username=" + Inherited.ABSENT,
-                "spring.datasource.password=" + Inherited.ABSENT))
+                "spring.datasource.password=inherited"))
         .run(
             context ->
                 assertThat(context)
                     .getFailure()
                     .rootCause()
-                    .hasMessageContaining("'second' has the login of spring.datasource without"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(classes = {OtherUser.class, AfterPrimary.class})
-  void acceptsAPasswordlessLoginThatCodeBuilds(Class<?> second) {
-    runner
-        .withUserConfiguration(second)
-        .withInitializer(
-            Inherited.properties(
-                "spring.datasource.username=shop", "spring.datasource.password=inherited"))
-        .run(
-            context ->
-                assertThat(context.getBean("second", HikariDataSource.class).getPassword())
-                    .isNull());
+                    .hasMessageContaining("its spring.datasource.username cannot be read"));
   }
 
   private static HikariDataSource pool(DataSourceProperties properties) {
@@ -317,15 +369,17 @@ class SecondPoolTests {
   }
 
   @Configuration(proxyBeanMethods = false)
-  static class AfterPrimary {
+  static class Wrapped {
 
-    @Bean(defaultCandidate = false)
-    @DependsOn("dataSource")
-    HikariDataSource second() {
-      HikariDataSource pool = new HikariDataSource();
-      pool.setJdbcUrl("jdbc:postgresql://db.invalid/other");
-      pool.setUsername("shop");
-      return pool;
+    @Bean
+    HikariDataSource inner(DataSourceProperties properties) {
+      return pool(properties);
+    }
+
+    @Bean
+    @Primary
+    TransactionAwareDataSourceProxy wrapper(HikariDataSource inner) {
+      return new TransactionAwareDataSourceProxy(inner);
     }
   }
 

@@ -113,6 +113,19 @@ class MailSecretTests {
   }
 
   @Test
+  void keepsAnInheritedPasswordOnlyInTheSenderWithoutASecret() {
+    runner
+        .withUserConfiguration(SharingSenders.class)
+        .withInitializer(Inherited.properties("spring.mail.password=inherited"))
+        .run(
+            context -> {
+              assertThat(context.getBean("news", JavaMailSenderImpl.class).getPassword())
+                  .isEqualTo("inherited");
+              assertThat(context.getBean(JavaMailSenderImpl.class).getUsername()).isEqualTo("shop");
+            });
+  }
+
+  @Test
   void refusesASenderThatInheritsAPasswordBelowItsOwnPrefix() {
     ApplicationContextRunner own =
         runner
@@ -176,6 +189,23 @@ class MailSecretTests {
                   LatchkeyException.class,
                   failure -> assertThat(failure.action()).contains(action));
         });
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableConfigurationProperties
+  static class SharingSenders {
+
+    @Bean
+    @ConfigurationProperties("spring.mail")
+    JavaMailSenderImpl orders() {
+      return new JavaMailSenderImpl();
+    }
+
+    @Bean(defaultCandidate = false)
+    @ConfigurationProperties("spring.mail")
+    JavaMailSenderImpl news() {
+      return new JavaMailSenderImpl();
+    }
   }
 
   @Configuration(proxyBeanMethods = false)

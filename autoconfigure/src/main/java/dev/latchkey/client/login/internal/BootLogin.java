@@ -14,4 +14,9 @@ public interface BootLogin {
   default List<String> bootUrls() {
     return List.of();
   }
+
+  /** Returns the object that has the username and the password of a bean, which may wrap it. */
+  default Object holderIn(Object bean) {
+    return bean;
+  }
 }
