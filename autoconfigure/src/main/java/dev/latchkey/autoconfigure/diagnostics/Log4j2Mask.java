@@ -7,6 +7,7 @@ import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.LoggerContext;
+import org.apache.logging.log4j.core.async.AsyncLoggerContext;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 import org.apache.logging.log4j.core.filter.AbstractFilter;
 import org.apache.logging.log4j.core.impl.Log4jLogEvent;
@@ -34,7 +35,14 @@ final class Log4j2Mask extends AbstractFilter {
             .map(each -> new Log4j2Mask(secrets, each))
             .toList();
     filters.forEach(each -> each.logger.addFilter(each));
-    return () -> filters.forEach(each -> each.logger.removeFilter(each));
+    Runnable remove = () -> filters.forEach(each -> each.logger.removeFilter(each));
+    if (!(logging instanceof AsyncLoggerContext)) {
+      return remove;
+    }
+    return () ->
+        logging
+            .getRootLogger()
+            .logMessage(Log4j2Mask.class.getName(), Level.OFF, null, new End(remove), null);
   }
 
   /**
@@ -42,6 +50,10 @@ final class Log4j2Mask extends AbstractFilter {
    */
   @Override
   public Result filter(LogEvent event) {
+    if (event.getMessage() instanceof End end) {
+      end.remove.run();
+      return Result.DENY;
+    }
     if (event.getMessage() instanceof Masked
         || !MaskedLine.covers(String.valueOf(event.getLoggerName()))) {
       return Result.NEUTRAL;
@@ -60,6 +72,17 @@ final class Log4j2Mask extends AbstractFilter {
                     .setThrown(line.failure())
                     .build()));
     return masked.isPresent() ? Result.DENY : Result.NEUTRAL;
+  }
+
+  /** Asynchronous loggers filter a line when it leaves their queue, so the end is queued too. */
+  private static final class End extends SimpleMessage {
+
+    private final transient Runnable remove;
+
+    private End(Runnable remove) {
+      super("Latchkey no longer masks secrets");
+      this.remove = remove;
+    }
   }
 
   /** The message of a copy, which passes the filters again. */
