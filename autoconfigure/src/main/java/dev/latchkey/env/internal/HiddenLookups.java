@@ -8,6 +8,7 @@ import dev.latchkey.env.internal.raw.NotEmptyProperties;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.property.internal.ProcessPurpose;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.internal.disk.ProcessKind;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class HiddenLookups {
     if (StartupReader.isAheadOfTime()
         || !reader.properties().isEnabled()
         || ProcessKind.isSpringTest(environment)
+        || (StoreChoice.isInMemory(environment) && ProcessKind.of(environment) == ProcessKind.TEST)
         || ProcessPurpose.in(environment) == Purpose.TRAINING) {
       return;
     }

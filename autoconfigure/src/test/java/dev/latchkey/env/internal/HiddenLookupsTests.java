@@ -19,6 +19,7 @@ import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.internal.disk.ProcessKind;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -452,6 +453,17 @@ class HiddenLookupsTests {
                 application("a.my-key=REF", "A_MYKEY=")
                     .with(new MapPropertySource(InMemory.TEST_SOURCE, Map.of()))))
         .isEmpty();
+  }
+
+  @Test
+  void acceptsAnEmptyVariableWithTheMemoryStoreOnlyInATestThatCallsMain() throws IOException {
+    LookupApplication test = application("a.my-key=REF", "A_MYKEY=");
+    LookupApplication server = application("a.my-key=REF", "A_MYKEY=");
+    server.application().addInitializers(it -> ProcessKind.SERVER.assumeIn(it.getEnvironment()));
+
+    assertThat(valueIn(test.with("latchkey.store.type", "memory"))).isEmpty();
+    assertThatThrownBy(() -> valueIn(server.with("latchkey.store.type", "memory")))
+        .hasMessageContaining("A_MYKEY");
   }
 
   @Test

@@ -56,14 +56,13 @@ public final class HiddenReferences {
             .toList();
   }
 
-  /** Searches an application whose imports have been read. Tests and development have none. */
+  /** Searches an application whose imports have been read. Development has none. */
   public List<HiddenProperty> find() {
     return unlessExempt(find(path -> Set.of(), this::isComparable));
   }
 
   /**
-   * Refuses to start an application in which an empty variable replaces a secret. Tests and
-   * development start.
+   * Refuses to start an application in which an empty variable replaces a secret. Development starts.
    */
   public void refuseEmptyVariables() {
     refuse(unlessExempt(findEmptied(path -> Set.of())));
@@ -100,11 +99,7 @@ public final class HiddenReferences {
   }
 
   private List<HiddenProperty> unlessExempt(List<HiddenProperty> found) {
-    return found.isEmpty()
-            || ProcessKind.isSpringTest(environment)
-            || ProcessKind.usesDevelopersStore(environment)
-        ? List.of()
-        : found;
+    return found.isEmpty() || ProcessKind.usesDevelopersStore(environment) ? List.of() : found;
   }
 
   private List<HiddenProperty> find(
