@@ -6,6 +6,7 @@ import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.property.internal.StoreChoice;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public record JarCommands(String launcher) implements Commands {
   /** With these, a drill turns away from Vault. Its commands must not return to production. */
   private static final List<String> OF_A_DRILL =
       List.of(
-          "latchkey.store.type", "latchkey.kms.type", "latchkey.vault.uri", "latchkey.sealed-file");
+          StoreChoice.STORE, StoreChoice.KMS, StoreChoice.VAULT, StoreChoice.SEALED_FILE);
 
   private static final Set<String> OUTSIDE_OF_JAR =
       Set.of(
@@ -69,7 +70,7 @@ public record JarCommands(String launcher) implements Commands {
     StringBuilder launcher =
         new StringBuilder(Shell.command("java -jar %s", isArchive ? path : "app.jar"));
     boolean isDrill =
-        outside.stream().anyMatch(it -> "".equals(it.getProperty("latchkey.vault.uri")));
+        outside.stream().anyMatch(it -> "".equals(it.getProperty(StoreChoice.VAULT)));
     for (String name :
         Stream.concat(REPEATED.stream(), OF_A_DRILL.stream().filter(it -> isDrill)).toList()) {
       outside.stream()

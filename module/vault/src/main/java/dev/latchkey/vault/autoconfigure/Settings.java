@@ -5,6 +5,7 @@ import static dev.latchkey.vault.autoconfigure.LatchkeyVaultProperties.PREFIX;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MissingSettingException;
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.shell.VaultRoute;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class Settings {
     if ("".equals(address(environment))) {
       throw new MissingSettingException(
           EffectiveProperty.withOrigin(
-              "latchkey.vault.uri is set, but empty", PREFIX + ".uri", environment),
+              "latchkey.vault.uri is set, but empty", StoreChoice.VAULT, environment),
           "Set the variable that it refers to. To use the embedded store instead, set"
               + " latchkey.store.type=file.");
     }
@@ -79,12 +80,12 @@ final class Settings {
   /** Also finds a missing variable that the address refers to through other properties. */
   private static @Nullable String address(ConfigurableEnvironment environment) {
     try {
-      return environment.getProperty(PREFIX + ".uri");
+      return environment.getProperty(StoreChoice.VAULT);
     } catch (PlaceholderResolutionException ex) {
       throw new MissingSettingException(
           EffectiveProperty.withOrigin(
               "latchkey.vault.uri refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),
-              PREFIX + ".uri",
+              StoreChoice.VAULT,
               environment),
           "Set it, for example as an environment variable.");
     }

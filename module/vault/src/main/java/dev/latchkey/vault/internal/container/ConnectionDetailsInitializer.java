@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.container;
 
+import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.vault.VaultConnectionDetails;
 import java.util.Map;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -36,7 +37,7 @@ final class ConnectionDetailsInitializer
             new MapPropertySource(
                 "latchkeyVaultConnectionDetails",
                 Map.of(
-                    "latchkey.vault.uri", details.uri().toString(),
+                    StoreChoice.VAULT, details.uri().toString(),
                     "latchkey.vault.namespace", "",
                     "latchkey.vault.authentication", "token",
                     "latchkey.vault.token", details.token(),
