@@ -2,6 +2,7 @@ package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Modules;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
@@ -140,19 +138,15 @@ public final class SecretClients
   /** A property whose module is missing would otherwise be ignored. */
   private void requireClients(List<Connector> found) {
     List<String> prefixes = found.stream().flatMap(Connector::prefixes).toList();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        names.stream()
-            .filter(SecretClients::isSecret)
-            .filter(name -> prefixes.stream().noneMatch(prefix -> isBelow(prefix, name)))
-            .filter(name -> ClientSecret.isNamed(name.toString(), environment))
-            .findFirst()
-            .ifPresent(
-                name -> {
-                  throw unused(name, prefixes);
-                });
-      }
-    }
+    EffectiveProperty.names(environment)
+        .filter(SecretClients::isSecret)
+        .filter(name -> prefixes.stream().noneMatch(prefix -> isBelow(prefix, name)))
+        .filter(name -> ClientSecret.isNamed(name.toString(), environment))
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw unused(name, prefixes);
+            });
   }
 
   private static boolean isBelow(String prefix, ConfigurationPropertyName name) {

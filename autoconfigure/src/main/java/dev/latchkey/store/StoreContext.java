@@ -15,9 +15,7 @@ import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -139,13 +137,9 @@ public final class StoreContext {
    *     the text of the placeholder as its value
    */
   public <T> T bind(String prefix, Class<T> type) {
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        names.stream()
-            .filter(ConfigurationPropertyName.of(prefix)::isAncestorOf)
-            .forEach(this::refuseUnset);
-      }
-    }
+    EffectiveProperty.names(environment)
+        .filter(ConfigurationPropertyName.of(prefix)::isAncestorOf)
+        .forEach(this::refuseUnset);
     return Binder.get(environment).bindOrCreate(prefix, type);
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.autoconfigure.diagnostics;
 import dev.latchkey.client.internal.AuthenticationErrors;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.LookupStatus;
 import java.sql.SQLException;
@@ -13,9 +14,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
@@ -88,14 +86,10 @@ final class RejectedLoginFailureAnalyzer implements FailureAnalyzer {
   /** The analysis if a data source logs in with a rotating secret, else null. */
   private @Nullable FailureAnalysis ofRotatingSecrets(String problem, Throwable failure) {
     StringBuilder secrets = new StringBuilder();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource all) {
-        all.stream()
-            .map(ConfigurationPropertyName::toString)
-            .filter(name -> SECRET.matcher(name).matches())
-            .forEach(name -> describe(name, secrets));
-      }
-    }
+    EffectiveProperty.names(environment)
+        .map(ConfigurationPropertyName::toString)
+        .filter(name -> SECRET.matcher(name).matches())
+        .forEach(name -> describe(name, secrets));
     return secrets.isEmpty()
         ? null
         : ErrorsPage.analysis(
@@ -139,13 +133,11 @@ final class RejectedLoginFailureAnalyzer implements FailureAnalyzer {
   private Set<LookupStatus> lookups(Predicate<String> names) {
     PropertyLookups lookups = PropertyLookups.in(environment).orElse(null);
     Set<LookupStatus> found = new LinkedHashSet<>();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (lookups != null && source instanceof IterableConfigurationPropertySource all) {
-        all.stream()
-            .filter(name -> names.test(name.toString()))
-            .filter(name -> CREDENTIALS.contains(name.getLastElement(Form.UNIFORM)))
-            .forEach(name -> found.addAll(lookups.status(name.toString())));
-      }
+    if (lookups != null) {
+      EffectiveProperty.names(environment)
+          .filter(name -> names.test(name.toString()))
+          .filter(name -> CREDENTIALS.contains(name.getLastElement(Form.UNIFORM)))
+          .forEach(name -> found.addAll(lookups.status(name.toString())));
     }
     return found;
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.backup.internal;
 
 import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Placeholders;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.core.env.CommandLinePropertySource;
@@ -92,11 +92,7 @@ final class DrillSettings {
   Set<ConfigurationPropertyName> names() {
     Set<ConfigurationPropertyName> names = new LinkedHashSet<>(POOL_AND_MIGRATIONS);
     names.add(ConfigurationPropertyName.of("spring.r2dbc.url"));
-    for (ConfigurationPropertySource source : sources) {
-      if (source instanceof IterableConfigurationPropertySource all) {
-        all.forEach(names::add);
-      }
-    }
+    EffectiveProperty.names(sources).forEach(names::add);
     return names;
   }
 

@@ -1,6 +1,7 @@
 package dev.latchkey.property.internal;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -9,6 +10,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
 import org.springframework.core.env.Environment;
 
@@ -43,6 +45,21 @@ public final class EffectiveProperty {
    */
   public static String text(String property, Environment environment) {
     return Binder.get(environment).bind(property, String.class).orElse("");
+  }
+
+  /** Returns the names in all sources that list theirs, once for each source. Reads no value. */
+  public static Stream<ConfigurationPropertyName> names(Environment environment) {
+    return names(ConfigurationPropertySources.get(environment));
+  }
+
+  public static Stream<ConfigurationPropertyName> names(
+      Iterable<ConfigurationPropertySource> sources) {
+    return StreamSupport.stream(sources.spliterator(), false)
+        .flatMap(
+            each ->
+                each instanceof IterableConfigurationPropertySource all
+                    ? all.stream()
+                    : Stream.empty());
   }
 
   /** Whether any property source has a property below a name. Reads no value. */

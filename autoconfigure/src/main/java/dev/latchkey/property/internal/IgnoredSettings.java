@@ -5,13 +5,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
 /**
@@ -42,7 +39,7 @@ public record IgnoredSettings(Environment environment) {
    * @param effective the full names of the properties and groups in it that do have an effect
    */
   public void warnOfGroup(String reason, String group, List<String> effective) {
-    names()
+    EffectiveProperty.names(environment)
         .filter(within(group))
         .distinct()
         .flatMap(each -> EffectiveProperty.find(each, environment).stream())
@@ -76,7 +73,7 @@ public record IgnoredSettings(Environment environment) {
   /** The names directly below a group, for example {@code redis} for {@code latchkey}. */
   public List<String> groupsIn(String group) {
     ConfigurationPropertyName parent = name(group);
-    return names()
+    return EffectiveProperty.names(environment)
         .filter(parent::isAncestorOf)
         .map(each -> each.chop(parent.getNumberOfElements() + 1))
         .distinct()
@@ -95,15 +92,6 @@ public record IgnoredSettings(Environment environment) {
   /** Whether any entry of a map, such as {@code latchkey.secrets}, has a property. */
   public boolean isSetInAny(String map, String property) {
     return groupsIn(map).stream().anyMatch(each -> isSet(map + "." + each + "." + property));
-  }
-
-  private Stream<ConfigurationPropertyName> names() {
-    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-        .flatMap(
-            each ->
-                each instanceof IterableConfigurationPropertySource names
-                    ? names.stream()
-                    : Stream.empty());
   }
 
   /** An environment variable may have an underscore for each dash. */

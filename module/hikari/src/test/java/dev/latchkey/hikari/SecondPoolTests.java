@@ -222,7 +222,8 @@ class SecondPoolTests {
             "app.open.username=" + login[1])
         .withInitializer(
             Inherited.properties(
-                "spring.datasource.username=shop", "spring.datasource.password=" + Inherited.ABSENT))
+                "spring.datasource.username=shop",
+                "spring.datasource.password=" + Inherited.ABSENT))
         .run(context -> assertThat(context).hasNotFailed());
   }
 

@@ -43,8 +43,7 @@ public record JarCommands(String launcher) implements Commands {
 
   /** With these, a drill turns away from Vault. Its commands must not return to production. */
   private static final List<String> OF_A_DRILL =
-      List.of(
-          StoreChoice.STORE, StoreChoice.KMS, StoreChoice.VAULT, StoreChoice.SEALED_FILE);
+      List.of(StoreChoice.STORE, StoreChoice.KMS, StoreChoice.VAULT, StoreChoice.SEALED_FILE);
 
   private static final Set<String> OUTSIDE_OF_JAR =
       Set.of(
@@ -69,8 +68,7 @@ public record JarCommands(String launcher) implements Commands {
             : List.of();
     StringBuilder launcher =
         new StringBuilder(Shell.command("java -jar %s", isArchive ? path : "app.jar"));
-    boolean isDrill =
-        outside.stream().anyMatch(it -> "".equals(it.getProperty(StoreChoice.VAULT)));
+    boolean isDrill = outside.stream().anyMatch(it -> "".equals(it.getProperty(StoreChoice.VAULT)));
     for (String name :
         Stream.concat(REPEATED.stream(), OF_A_DRILL.stream().filter(it -> isDrill)).toList()) {
       outside.stream()

@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal.follow;
 
+import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Set;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 
 /**
  * The properties that do not follow their secrets: those of Latchkey itself, and those of a client
@@ -26,18 +26,15 @@ public record FixedProperties(List<ConfigurationPropertyName> groups, Set<String
   public static FixedProperties in(Iterable<ConfigurationPropertySource> sources) {
     List<ConfigurationPropertyName> groups = new ArrayList<>(List.of(LATCHKEY));
     Set<String> clients = new HashSet<>();
-    for (ConfigurationPropertySource source : sources) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        for (ConfigurationPropertyName name : names.filter(FixedProperties::isSecretOfClient)) {
-          String client = name.getParent().getLastElement(Form.UNIFORM);
-          if (name.getNumberOfElements() == 3) {
-            groups.add(name("spring." + client));
-            groups.add(name("spring.data." + client));
-          } else {
-            groups.add(name(REGISTRATIONS + client));
-            clients.add(client);
-          }
-        }
+    for (ConfigurationPropertyName name :
+        EffectiveProperty.names(sources).filter(FixedProperties::isSecretOfClient).toList()) {
+      String client = name.getParent().getLastElement(Form.UNIFORM);
+      if (name.getNumberOfElements() == 3) {
+        groups.add(name("spring." + client));
+        groups.add(name("spring.data." + client));
+      } else {
+        groups.add(name(REGISTRATIONS + client));
+        clients.add(client);
       }
     }
     return new FixedProperties(groups, clients);

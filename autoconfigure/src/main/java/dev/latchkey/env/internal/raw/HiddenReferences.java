@@ -62,7 +62,8 @@ public final class HiddenReferences {
   }
 
   /**
-   * Refuses to start an application in which an empty variable replaces a secret. Development starts.
+   * Refuses to start an application in which an empty variable replaces a secret. Development
+   * starts.
    */
   public void refuseEmptyVariables() {
     refuse(unlessExempt(findEmptied(path -> Set.of())));

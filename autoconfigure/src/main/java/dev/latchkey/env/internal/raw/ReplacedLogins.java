@@ -31,9 +31,9 @@ import org.springframework.util.function.SingletonSupplier;
  * property source has a lower precedence than the one that names the client's secret. A client is
  * known by the prefix of its properties, such as {@code latchkey.redis}.
  *
- * <p>The client does not get a replaced property, and {@link ReferenceUses} leaves out its references.
- * The property stays in the environment, so a placeholder that names it still gets its value. This
- * class looks up no secret, and asks no bean, because the command has none.
+ * <p>The client does not get a replaced property, and {@link ReferenceUses} leaves out its
+ * references. The property stays in the environment, so a placeholder that names it still gets its
+ * value. This class looks up no secret, and asks no bean, because the command has none.
  */
 public final class ReplacedLogins {
 

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -72,9 +70,7 @@ public final class Environments {
   public static List<ConfigurationProperty> below(
       String group, ConfigurableEnvironment environment) {
     ConfigurationPropertyName parent = ConfigurationPropertyName.of(group);
-    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-        .filter(IterableConfigurationPropertySource.class::isInstance)
-        .flatMap(source -> ((IterableConfigurationPropertySource) source).stream())
+    return EffectiveProperty.names(environment)
         .filter(parent::isAncestorOf)
         .distinct()
         .map(name -> EffectiveProperty.find(name, environment))

@@ -1,6 +1,5 @@
 package dev.latchkey.vault.autoconfigure;
 
-import static dev.latchkey.vault.autoconfigure.LatchkeyVaultProperties.PREFIX;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;

@@ -37,11 +37,16 @@ final class ConnectionDetailsInitializer
             new MapPropertySource(
                 "latchkeyVaultConnectionDetails",
                 Map.of(
-                    StoreChoice.VAULT, details.uri().toString(),
-                    "latchkey.vault.namespace", "",
-                    "latchkey.vault.authentication", "token",
-                    "latchkey.vault.token", details.token(),
-                    "latchkey.vault.token-file", "")));
+                    StoreChoice.VAULT,
+                    details.uri().toString(),
+                    "latchkey.vault.namespace",
+                    "",
+                    "latchkey.vault.authentication",
+                    "token",
+                    "latchkey.vault.token",
+                    details.token(),
+                    "latchkey.vault.token-file",
+                    "")));
     if (details instanceof DevServer server) {
       environment
           .getPropertySources()
