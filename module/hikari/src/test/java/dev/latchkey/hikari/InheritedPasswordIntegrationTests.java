@@ -291,6 +291,24 @@ class InheritedPasswordIntegrationTests {
     assertThat(output).doesNotContain(mount + "/dev", mount + "/data/dev");
   }
 
+  @Test
+  void givesTheInheritedLoginToAReplicaWithoutASecretOnceThePolicyAllowsIt() {
+    assertThatException()
+        .isThrownBy(() -> application(Replica.class).profiles("prod").run())
+        .havingRootCause()
+        .withMessageContaining("The bean 'replica' has no rotating secret")
+        .isInstanceOfSatisfying(
+            LatchkeyException.class, ex -> assertThat(ex.action()).contains(mount + "/data/dev"));
+
+    token = server.rootToken();
+    try (ConfigurableApplicationContext context =
+        application(Replica.class).profiles("prod").run()) {
+      assertThat(user(context)).isEqualTo(production);
+      assertThat(TableReaders.user(context.getBean("replica", DataSource.class)))
+          .isEqualTo(developer);
+    }
+  }
+
   private ConfigurableApplicationContext start(String profile) {
     return application().profiles(profile).run();
   }
@@ -322,6 +340,15 @@ class InheritedPasswordIntegrationTests {
     @ConfigurationProperties("app.orders")
     HikariDataSource orders() {
       return new HikariDataSource();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Replica {
+
+    @Bean(defaultCandidate = false)
+    DataSource replica(ConfigurableApplicationContext context) {
+      return context.getBean(DataSourceProperties.class).initializeDataSourceBuilder().build();
     }
   }
 

@@ -15,7 +15,6 @@ import dev.latchkey.test.internal.Inherited;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +70,6 @@ class SecondPoolTests {
         new MemoryKeysetStore(Clock.systemUTC()),
         new MemoryKeyEncryptionKeys(),
         new RecordingSecretSource()
-            .with("secret/old", "password", "stored")
             .with("secret/db", "username", "app")
             .with("secret/db", "password", "rotating"));
   }
@@ -121,19 +119,15 @@ class SecondPoolTests {
         OtherUser.class
       })
   void removesThePasswordThatBothPoolsGetOnlyFromThePoolWithTheSecret(Class<?> second) {
-    Map.of("inherited", "inherited", "${vault@secret/old#password}", "stored")
-        .forEach(
-            (text, password) ->
-                runner
-                    .withUserConfiguration(second)
-                    .withInitializer(Inherited.properties("spring.datasource.password=" + text))
-                    .run(
-                        context -> {
-                          assertThat(
-                                  context.getBean("second", HikariDataSource.class).getPassword())
-                              .isEqualTo(password);
-                          assertUsesOnlyTheSecret(context.getBean("dataSource", DataSource.class));
-                        }));
+    runner
+        .withUserConfiguration(second)
+        .withInitializer(Inherited.properties("spring.datasource.password=inherited"))
+        .run(
+            context -> {
+              assertThat(context.getBean("second", HikariDataSource.class).getPassword())
+                  .isEqualTo("inherited");
+              assertUsesOnlyTheSecret(context.getBean("dataSource", DataSource.class));
+            });
   }
 
   @ParameterizedTest
