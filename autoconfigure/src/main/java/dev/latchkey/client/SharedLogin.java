@@ -15,7 +15,7 @@ import org.springframework.beans.BeansException;
  */
 final class SharedLogin {
 
-  /** Stands for a reference that this environment cannot read, and that no bean may need. */
+  /** What is bound for a reference that cannot be read. No bean may keep this text. */
   private static final String UNREAD = "(unreadable secret)";
 
   private record Part(String field, @Nullable Object value) {}
