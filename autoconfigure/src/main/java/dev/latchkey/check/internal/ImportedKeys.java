@@ -186,15 +186,13 @@ final class ImportedKeys {
    * imported. Only a sample token asks to try these values anyway.
    */
   private boolean isKnown(String property, boolean exists) {
-    if (secret(property).isEmpty()) {
-      return false;
-    }
-    String text =
-        EffectiveProperty.find(property, properties).map(it -> it.getValue().toString()).orElse("");
-    boolean isStored = properties.resolvePlaceholders(text).contains("${");
-    return isStored
-        || hasSampleToken()
-        || (!exists && Placeholders.namesIn(text).allMatch(properties::containsProperty));
+    boolean mayBeDefault =
+        EffectiveProperty.find(property, properties).stream()
+            .flatMap(it -> Placeholders.namesIn(it.getValue().toString()))
+            .anyMatch(name -> !properties.containsProperty(name));
+    Optional<String> value = secret(property);
+    boolean isStored = value.isPresent() && !value.get().equals(properties.getProperty(property));
+    return isStored || (value.isPresent() && (hasSampleToken() || !(exists || mayBeDefault)));
   }
 
   private Optional<String> secretOption(String name) {

@@ -8,6 +8,7 @@ import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import com.google.crypto.tink.aead.AeadConfig;
 import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** What {@code check} says of a keyset that the first startup imports. */
 class CheckImportsTests {
@@ -149,6 +152,7 @@ class CheckImportsTests {
     "${vault@secret/shop#jwt.secret}, JWT_HS512, PROBLEM  keyset tokens",
     "${JWT_SECRET:${vault@secret/shop#jwt.secret}}, JWT_HS512, PROBLEM  keyset tokens",
     "${vault@secret/shop#jwt.secret}, JWT_ES256, PROBLEM  keyset tokens",
+    "${vault@secret/shop#jwt.secret:}, JWT_HS512, PROBLEM  keyset tokens",
     "canary, JWT_HS256, PROBLEM  keyset tokens",
     "${vault@secret/shop#other}, JWT_HS512, is not checked",
     "${vault@secret/shop?generate=32#new}, JWT_HS512, is not checked",
@@ -168,6 +172,25 @@ class CheckImportsTests {
         .contains("ok       keyset tokens: will be imported by the first startup", "No problems");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "canary-Zk48!, ${vault@secret/shop#jwt.secret}, it has the keys of import-from",
+    "another-one!, ${vault@secret/shop#jwt.secret}, PROBLEM  keyset tokens: it exists with other",
+    "another-one!, 0123456789abcdef0123456789abcdef, is not checked"
+  })
+  void comparesAnImportedKeysetOnlyWithAStoredSecret(String imported, String value, String result)
+      throws IOException {
+    checkTokens(imported.repeat(3), "JWT_HS256");
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))
+        .withPropertyValues(
+            Files.readAllLines(project.resolve("application.properties")).toArray(String[]::new))
+        .withPropertyValues("latchkey.store.file.directory=" + project.resolve("old"))
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(checkTokens(value, "JWT_HS256").out()).contains(result).doesNotContain("canary");
+  }
+
   private Run checkTokens(String value, String template) throws IOException {
     String store =
         """
@@ -179,7 +202,7 @@ class CheckImportsTests {
             .formatted(keys.resolve("store.key").toString().replace('\\', '/'));
     Path file = project.resolve("application.properties");
     Files.writeString(file, store + "jwt.secret=" + "canary-Zk48!".repeat(3));
-    assertThat(Run.in(project, "migrate", "--apply").out()).contains("Wrote secret/shop");
+    assertThat(Run.in(project, "migrate", "--apply").code()).isZero();
     Files.writeString(
         file,
         store
