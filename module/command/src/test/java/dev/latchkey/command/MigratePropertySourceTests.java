@@ -65,7 +65,7 @@ class MigratePropertySourceTests {
   }
 
   @Test
-  void advisesSecretPutForSecretsInVariables() {
+  void namesTheVariablesThatSupplySecrets() {
     project
         .resource("mail-prod.properties", "")
         .resource(
@@ -79,11 +79,8 @@ class MigratePropertySourceTests {
         """);
 
     assertThat(project.run("migrate", "--apply").out())
-        .contains(
-            "No secret can be moved",
-            "secret put secret/shop spring.datasource.password",
-            "secret put secret/shop quotes.api-key")
-        .doesNotContain("username", "expiration", "vault.token");
+        .contains("No secret can be moved", "--env-file FILE", "\nDB_PASSWORD\nQUOTES_KEY\n")
+        .doesNotContain("DB_USER", "JWT_EXPIRATION", "OWN_TOKEN", "secret put secret/");
   }
 
   @Test
