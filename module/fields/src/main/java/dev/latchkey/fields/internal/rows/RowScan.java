@@ -65,7 +65,7 @@ public record RowScan(Connection connection) {
     return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
   }
 
-  /** Returns the expression that names a row, such as {@code 7/1} for an ID of two columns. */
+  /** Returns the expression that names a row. An ID of two columns looks like {@code 7/1}. */
   public static String idOf(ColumnNeeds column) {
     return column.id().stream().reduce("concat(concat(%s, '/'), %s)"::formatted).orElseThrow();
   }
