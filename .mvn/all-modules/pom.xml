@@ -17,6 +17,7 @@
 
   <modules>
     <module>../../samples/kotlin</module>
+    <module>../../samples/recipes</module>
     <module>../../compatibility</module>
     <module>../../compatibility/programs</module>
     <module>../../compatibility/reactive</module>
@@ -46,6 +47,12 @@
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-sample-kotlin</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-sample-recipes</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>

@@ -12,7 +12,7 @@
 
   <artifactId>latchkey-compatibility-clouds</artifactId>
   <name>Latchkey Compatibility with Azure and Google Cloud</name>
-  <description>The manual's sources of secrets, with the vendors' clients against stubs</description>
+  <description>The recipes' sources of secrets, with the vendors' clients against stubs</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -57,7 +57,8 @@ record Page(Path path, String text) {
                 ROOT.resolve("benchmarks"),
                 ROOT.resolve("compatibility"),
                 ROOT.resolve("proof"),
-                ROOT.resolve("samples"))
+                ROOT.resolve("samples"),
+                ROOT.resolve("samples/recipes"))
             .filter(Files::isDirectory)
             .flatMap(directory -> markdown(directory, 1))
             .map(Page::of),

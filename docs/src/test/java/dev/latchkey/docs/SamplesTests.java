@@ -16,7 +16,7 @@ class SamplesTests {
   void webApplicationsListenOnLoopbackOnly() throws IOException {
     List<Path> web =
         list(Page.ROOT.resolve("samples")).stream()
-            .filter(Files::isDirectory)
+            .filter(sample -> Files.isDirectory(sample.resolve("src/main")))
             .filter(sample -> Page.of(sample + "/pom.xml").text().matches("(?s).*-(web|oauth2).*"))
             .toList();
 

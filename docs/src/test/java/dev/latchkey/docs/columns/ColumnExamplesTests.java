@@ -14,13 +14,7 @@ import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.UUID;
-import org.bson.Document;
-import org.bson.conversions.Bson;
-import org.jooq.DSLContext;
-import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,13 +23,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.data.mongodb.core.convert.MappingMongoConverter;
-import org.springframework.data.mongodb.core.convert.MongoCustomConversions;
-import org.springframework.data.mongodb.core.convert.NoOpDbRefResolver;
-import org.springframework.data.mongodb.core.convert.UpdateMapper;
-import org.springframework.data.mongodb.core.mapping.MongoMappingContext;
-import org.springframework.data.mongodb.core.query.Update;
-import org.springframework.data.projection.EntityProjectionIntrospector;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The examples of the page, which does without entities. */
@@ -108,114 +95,8 @@ class ColumnExamplesTests {
             });
   }
 
-  @Test
-  void encryptsWithJooq() {
-    runner
-        .withBean(DSLContext.class, () -> DSL.using("jdbc:h2:mem:" + UUID.randomUUID(), "sa", ""))
-        .withBean(JooqCustomers.class)
-        .run(
-            context -> {
-              DSLContext database = context.getBean(DSLContext.class);
-              assertThat(database.dialect()).isEqualTo(SQLDialect.H2);
-              database.execute("create table customer (id uuid primary key, iban varchar(255))");
-              JooqCustomers customers = context.getBean(JooqCustomers.class);
-              customers.save(ALICE, "iban-canary");
-              customers.save(BOB, null);
-
-              assertThat(database.fetch("select iban from customer").format())
-                  .contains("lk:")
-                  .doesNotContain("canary");
-              assertThat(customers.iban(ALICE)).contains("iban-canary");
-              assertThat(customers.iban(BOB)).isEmpty();
-            });
-  }
-
-  @Test
-  void encryptsWithMongo() {
-    runner
-        .withUserConfiguration(MongoCustomers.class)
-        .run(
-            context -> {
-              var converter =
-                  new MappingMongoConverter(NoOpDbRefResolver.INSTANCE, new MongoMappingContext());
-              converter.setCustomConversions(context.getBean(MongoCustomConversions.class));
-              converter.afterPropertiesSet();
-              for (String iban : new String[] {"iban-canary", null}) {
-                var customer = new MongoCustomers.Customer("alice", iban);
-                Document stored = new Document();
-                converter.write(customer, stored);
-
-                assertThat(stored.toString()).doesNotContain("canary");
-                assertThat(converter.read(MongoCustomers.Customer.class, stored))
-                    .isEqualTo(customer);
-              }
-            });
-  }
-
-  record Unregistered(Object iban) {}
-
-  @Test
-  void convertsOnlyForRegisteredTypesWithMongo() {
-    runner
-        .withUserConfiguration(MongoCustomers.class)
-        .run(
-            context -> {
-              var mapping = new MongoMappingContext();
-              var converter = new MappingMongoConverter(NoOpDbRefResolver.INSTANCE, mapping);
-              converter.setCustomConversions(context.getBean(MongoCustomConversions.class));
-              converter.afterPropertiesSet();
-              Document stored = new Document();
-              converter.write(new MongoCustomers.Customer(null, "canary"), stored);
-              var projections =
-                  EntityProjectionIntrospector.create(
-                      converter.getProjectionFactory(),
-                      (target, source) -> target.isRecord(),
-                      mapping);
-              var entity = MongoCustomers.Customer.class;
-
-              assertThat(stored).doesNotContainKey("_id");
-              assertThat(
-                      converter
-                          .project(
-                              projections.introspect(MongoCustomers.IbanOnly.class, entity), stored)
-                          .iban())
-                  .isEqualTo("canary");
-              assertThat(
-                      converter
-                          .project(projections.introspect(Unregistered.class, entity), stored)
-                          .iban())
-                  .isNotEqualTo("canary");
-
-              var updates = new UpdateMapper(converter);
-              Bson update = Update.update("iban", "canary").getUpdateObject();
-              assertThat(
-                      updates
-                          .getMappedObject(update, mapping.getPersistentEntity(entity))
-                          .toString())
-                  .doesNotContain("canary");
-              assertThat(updates.getMappedObject(update, Optional.empty()).toString())
-                  .contains("canary");
-              assertThat(
-                      MongoCustomers.collectionOptions()
-                          .getValidationOptions()
-                          .orElseThrow()
-                          .getValidator()
-                          .orElseThrow()
-                          .toDocument()
-                          .toJson())
-                  .contains("\"iban\": {\"bsonType\": \"binData\"}");
-            });
-  }
-
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "JdbcCustomers",
-        "CustomerKeys",
-        "JooqCustomers",
-        "R2dbcCustomers",
-        "MongoCustomers"
-      })
+  @ValueSource(strings = {"JdbcCustomers", "CustomerKeys"})
   void pageShowsTheTestedCode(String name) throws Exception {
     String source =
         Files.readString(

@@ -5,10 +5,13 @@ import dev.latchkey.annotation.RotatingKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -37,6 +40,17 @@ class Archives {
     try (InputStream stored = Files.newInputStream(file);
         InputStream decrypting = aead.newDecryptingStream(stored, archiveId)) {
       decrypting.transferTo(content);
+    }
+  }
+
+  byte[] readRange(Path file, long offset, int length, byte[] archiveId)
+      throws IOException, GeneralSecurityException {
+    try (SeekableByteChannel stored = Files.newByteChannel(file);
+        SeekableByteChannel decrypting = aead.newSeekableDecryptingChannel(stored, archiveId)) {
+      decrypting.position(offset);
+      ByteBuffer range = ByteBuffer.allocate(length);
+      while (range.hasRemaining() && decrypting.read(range) >= 0) {}
+      return Arrays.copyOf(range.array(), range.position());
     }
   }
 }

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,38 @@ class ArchivesIntegrationTests {
     assertThat(directory.toFile().list()).containsExactly("archive");
   }
 
+  @Test
+  void readsARangeOfAFileWithAnEarlierKey() throws Exception {
+    Path file = directory.resolve("archive");
+    byte[] id = {1};
+    byte[] content = new byte[3 << 20];
+    new Random(1).nextBytes(content);
+
+    try (ConfigurableApplicationContext application =
+        Recipes.start("keys/files.md", Archives.class, Shop.class)) {
+      Archives archives = application.getBean(Archives.class);
+      archives.encrypt(new ByteArrayInputStream(content), file, id);
+      rotate(application);
+
+      for (int offset :
+          new int[] {0, (1 << 20) - 500, 2 << 20, content.length - 10, content.length}) {
+        assertThat(archives.readRange(file, offset, 1000, id))
+            .as("from %s", offset)
+            .isEqualTo(
+                Arrays.copyOfRange(content, offset, Math.min(offset + 1000, content.length)));
+      }
+      assertThatIOException().isThrownBy(() -> archives.readRange(file, 5, 1, new byte[] {2}));
+    }
+  }
+
+  private static void rotate(ConfigurableApplicationContext application) {
+    application
+        .getBean(RotationService.class)
+        .find("archives")
+        .orElseThrow()
+        .perform(KeyAction.ROTATE, null, true, "test");
+  }
+
   private void assertRoundTrip(long megabytes) throws Exception {
     Path file = directory.resolve("archive");
     Path log = directory.resolve("log");
@@ -102,11 +135,7 @@ class ArchivesIntegrationTests {
               new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32())) {
         Archives archives = application.getBean(Archives.class);
         archives.encrypt(written, file, id);
-        application
-            .getBean(RotationService.class)
-            .find("archives")
-            .orElseThrow()
-            .perform(KeyAction.ROTATE, null, true, "test");
+        rotate(application);
         archives.decrypt(file, read, id);
 
         assertThat(read.getChecksum().getValue()).isEqualTo(written.getChecksum().getValue());

@@ -1,22 +1,20 @@
-package dev.latchkey.docs;
+package dev.latchkey.samples.recipes.encryptors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.security.KeysetSecurityAutoConfiguration;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.latchkey.test.LatchkeyTest;
+import dev.latchkey.test.LatchkeyTester;
 import java.time.Instant;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.convert.ConversionService;
@@ -39,60 +37,54 @@ import org.springframework.session.SessionRepository;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The page's examples of Spring Security's encryptors, on a database. */
+/** Uses Spring Security's encryptors on a database. */
+@SpringBootTest(
+    classes = {EncryptorsTests.Database.class, EncryptedClients.class, EncryptedSessions.class},
+    properties = "latchkey.keysets.data.template=AES256_GCM")
+@ImportAutoConfiguration({
+  KeysetAutoConfiguration.class,
+  RotatingKeyAutoConfiguration.class,
+  KeysetSecurityAutoConfiguration.class
+})
+@LatchkeyTest
 class EncryptorsTests {
 
-  private final ApplicationContextRunner runner =
-      new ApplicationContextRunner()
-          .withConfiguration(
-              AutoConfigurations.of(
-                  KeysetAutoConfiguration.class,
-                  RotatingKeyAutoConfiguration.class,
-                  KeysetSecurityAutoConfiguration.class))
-          .withPropertyValues(
-              "latchkey.store.type=memory", "latchkey.keysets.data.template=AES256_GCM")
-          .withUserConfiguration(Database.class, EncryptedClients.class, EncryptedSessions.class);
+  @Autowired private ApplicationContext context;
+
+  @Autowired private LatchkeyTester latchkey;
 
   @Test
   void storesTokensOfClientsEncrypted() {
-    runner.run(
-        context -> {
-          OAuth2AuthorizedClientService clients =
-              context.getBean(OAuth2AuthorizedClientService.class);
-          ClientRegistration shop =
-              context.getBean(ClientRegistrationRepository.class).findByRegistrationId("shop");
-          Instant now = Instant.now();
-          clients.saveAuthorizedClient(
-              new OAuth2AuthorizedClient(
-                  shop,
-                  "alice",
-                  new OAuth2AccessToken(
-                      TokenType.BEARER, "access-canary", now, now.plusSeconds(60)),
-                  new OAuth2RefreshToken("refresh-canary", now)),
-              new TestingAuthenticationToken("alice", null));
+    OAuth2AuthorizedClientService clients = context.getBean(OAuth2AuthorizedClientService.class);
+    ClientRegistration shop =
+        context.getBean(ClientRegistrationRepository.class).findByRegistrationId("shop");
+    Instant now = Instant.now();
+    clients.saveAuthorizedClient(
+        new OAuth2AuthorizedClient(
+            shop,
+            "alice",
+            new OAuth2AccessToken(TokenType.BEARER, "access-canary", now, now.plusSeconds(60)),
+            new OAuth2RefreshToken("refresh-canary", now)),
+        new TestingAuthenticationToken("alice", null));
 
-          rotate(context.getBean(RotationService.class));
+    latchkey.rotate("data");
 
-          OAuth2AuthorizedClient loaded = clients.loadAuthorizedClient("shop", "alice");
-          assertThat(loaded.getAccessToken().getTokenValue()).isEqualTo("access-canary");
-          assertThat(loaded.getRefreshToken().getTokenValue()).isEqualTo("refresh-canary");
-          assertThat(
-                  stored(
-                      "select access_token_value from oauth2_authorized_client union all"
-                          + " select refresh_token_value from oauth2_authorized_client",
-                      context.getBean(DataSource.class)))
-              .hasSize(2)
-              .noneMatch(value -> value.contains("canary"));
-        });
+    OAuth2AuthorizedClient loaded = clients.loadAuthorizedClient("shop", "alice");
+    assertThat(loaded.getAccessToken().getTokenValue()).isEqualTo("access-canary");
+    assertThat(loaded.getRefreshToken().getTokenValue()).isEqualTo("refresh-canary");
+    assertThat(
+            stored(
+                "select access_token_value from oauth2_authorized_client union all"
+                    + " select refresh_token_value from oauth2_authorized_client",
+                context.getBean(DataSource.class)))
+        .hasSize(2)
+        .noneMatch(value -> value.contains("canary"));
   }
 
   @Test
   void storesSessionsEncrypted() {
-    runner.run(
-        context ->
-            storesSessionEncrypted(
-                context.getBean(JdbcIndexedSessionRepository.class),
-                context.getBean(DataSource.class)));
+    storesSessionEncrypted(
+        context.getBean(JdbcIndexedSessionRepository.class), context.getBean(DataSource.class));
   }
 
   private static <S extends Session> void storesSessionEncrypted(
@@ -106,19 +98,6 @@ class EncryptorsTests {
     assertThat(stored("select attribute_bytes from spring_session_attributes", database))
         .hasSize(1)
         .noneMatch(value -> value.contains("canary"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"EncryptedClients", "EncryptedSessions"})
-  void pageShowsTheTestedConfiguration(String name) throws Exception {
-    String source =
-        Files.readString(Path.of("src/test/java/dev/latchkey/docs/%s.java".formatted(name)));
-    assertThat(Page.of("docs/keys/encryptors.md").text())
-        .contains(source.substring(source.indexOf("@Configuration")));
-  }
-
-  private static void rotate(RotationService rotation) {
-    rotation.find("data").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
   }
 
   private static List<String> stored(String query, DataSource database) {

@@ -1,4 +1,4 @@
-package dev.latchkey.docs;
+package dev.latchkey.samples.recipes.encryptors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,13 +1,11 @@
-package dev.latchkey.proof.manual.persons;
+package dev.latchkey.samples.recipes.persons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
-import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.proof.manual.Recipes;
+import dev.latchkey.actuate.RotationEndpoint;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.OptimisticLockException;
@@ -20,10 +18,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Uses the page's entity on PostgreSQL, with a pool of one connection. */
+/** Uses the entity on PostgreSQL, with a pool of one connection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PersonKeyIntegrationTests {
 
@@ -38,13 +37,15 @@ class PersonKeyIntegrationTests {
   PersonKeyIntegrationTests() throws IOException {
     server = EmbeddedPostgres.start();
     application =
-        Recipes.start(
-            "keys/persons.md",
-            PersonKey.class,
-            Shop.class,
-            "spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
-            "spring.datasource.hikari.maximum-pool-size=1",
-            "spring.jpa.hibernate.ddl-auto=create");
+        new SpringApplicationBuilder(Shop.class)
+            .properties(
+                "latchkey.keysets.persons.template=AES256_GCM",
+                "latchkey.store.type=memory",
+                "management.endpoints.web.exposure.include=rotation",
+                "spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
+                "spring.datasource.hikari.maximum-pool-size=1",
+                "spring.jpa.hibernate.ddl-auto=create")
+            .run();
     database = application.getBean(EntityManagerFactory.class);
   }
 
@@ -100,10 +101,10 @@ class PersonKeyIntegrationTests {
     Aead stolen = aead(ann);
     byte[] earlier = stolen.encrypt(EVENT, TOPIC);
     byte[] before = stored(ann);
-    var persons = application.getBean(RotationService.class).find("persons").orElseThrow();
+    RotationEndpoint actions = application.getBean(RotationEndpoint.class);
 
-    persons.perform(KeyAction.COMPROMISE, null, true, "test");
-    persons.perform(KeyAction.REENCRYPT, null, false, "test");
+    actions.perform("persons", "compromise", /* key= */ null, /* force= */ true);
+    actions.perform("persons", "reencrypt", /* key= */ null, /* force= */ false);
     await().atMost(Duration.ofMinutes(1)).until(() -> !Arrays.equals(stored(ann), before));
     renew(ann);
 

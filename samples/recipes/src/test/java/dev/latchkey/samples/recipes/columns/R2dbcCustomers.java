@@ -1,4 +1,4 @@
-package dev.latchkey.docs.columns;
+package dev.latchkey.samples.recipes.columns;
 
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.fields.EncryptedColumn;

@@ -1,4 +1,4 @@
-package dev.latchkey.proof.manual.persons;
+package dev.latchkey.samples.recipes.persons;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;

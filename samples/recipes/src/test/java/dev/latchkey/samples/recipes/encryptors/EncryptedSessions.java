@@ -1,4 +1,4 @@
-package dev.latchkey.docs;
+package dev.latchkey.samples.recipes.encryptors;
 
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.security.KeysetEncryptors;

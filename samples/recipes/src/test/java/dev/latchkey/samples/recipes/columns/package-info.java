@@ -1,0 +1,5 @@
+/** Encrypts a column with jOOQ, R2DBC or MongoDB. */
+@NullMarked
+package dev.latchkey.samples.recipes.columns;
+
+import org.jspecify.annotations.NullMarked;
