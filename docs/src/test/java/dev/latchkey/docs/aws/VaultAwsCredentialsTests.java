@@ -28,7 +28,7 @@ class VaultAwsCredentialsTests {
     String source =
         Files.readString(Path.of("src/test/java/dev/latchkey/docs/aws/VaultAwsCredentials.java"));
 
-    assertThat(Files.readString(Path.of("secrets/clients.md")))
+    assertThat(Files.readString(Path.of("../samples/recipes/README.md")))
         .contains(source.substring(source.indexOf("import")));
   }
 }

@@ -52,7 +52,7 @@ class OwnVaultLoginIntegrationTests {
     String source =
         Files.readString(Path.of("src/test/java/dev/latchkey/docs/vault/OwnVaultLogin.java"));
 
-    assertThat(Files.readString(Path.of("secrets/migrate.md")))
+    assertThat(Files.readString(Path.of("../samples/recipes/README.md")))
         .contains(source.substring(source.indexOf("import")));
   }
 }

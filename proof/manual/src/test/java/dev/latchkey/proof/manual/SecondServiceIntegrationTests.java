@@ -121,7 +121,7 @@ class SecondServiceIntegrationTests {
             .queryForList("select email from customer", String.class);
     assertThat(rows.stream().map(row -> row.substring(0, 9)).distinct()).as("key IDs").hasSize(2);
 
-    Page section = manual.section("Read a column from Python");
+    Page section = Page.of("../samples/recipes/README.md").section("Read a column from Python");
     Path packages = Python.install("report", "tink==1.16.1", "hvac==2.4.0");
     ProcessBuilder python =
         Python.with(packages, "-c", section.first("python"))
