@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
-import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -17,7 +16,6 @@ import dev.latchkey.fields.internal.mapping.AttributeDescription.Row;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.value.StoredForm;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -111,14 +108,10 @@ record EncryptedAttributes(
       }
     }
     Map<String, CompiledClass> classes = new HashMap<>();
-    Properties namedQueries = new Properties();
     for (Path file : files) {
       if (file.toString().endsWith(".class")) {
         CompiledClass read = CompiledClass.read(file);
         classes.putIfAbsent(read.name(), read);
-      } else if (file.endsWith("META-INF/jpa-named-queries.properties")
-          || file.endsWith("META-INF/jdbc-named-queries.properties")) {
-        namedQueries.load(new ByteArrayInputStream(FileLimit.read(file)));
       }
     }
     ClassIndex index =
@@ -126,7 +119,7 @@ record EncryptedAttributes(
     return new EncryptedAttributes(
             index,
             new OtherMappings(index),
-            new Repositories(index, namedQueries),
+            new Repositories(index, NamedQueries.in(files, environment)),
             Naming.of(environment, classes.values(), files, reach))
         .find();
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -35,7 +34,7 @@ final class Repositories {
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_]+");
 
   private final ClassIndex classes;
-  private final Properties namedQueries;
+  private final NamedQueries namedQueries;
 
   /** The names of repositories, by the words of their queries in lower case. */
   private final Map<String, Set<String>> byWord = new HashMap<>();
@@ -56,7 +55,7 @@ final class Repositories {
       AttributeDescription.@Nullable Index index,
       Searchable searchable) {}
 
-  Repositories(ClassIndex classes, Properties namedQueries) {
+  Repositories(ClassIndex classes, NamedQueries namedQueries) {
     this.classes = classes;
     this.namedQueries = namedQueries;
     classes.all().forEach(this::add);
@@ -246,23 +245,19 @@ final class Repositories {
         || Objects.equals(method.annotations().value("Query", "nativeQuery"), true)) {
       return List.of();
     }
-    return queries(method, root, "Query", "NamedQuery", "NamedQueries").stream()
+    return queries(method, root, "Query", /* isNative= */ false).stream()
         .map(each -> each.replace("#{#entityName}", entityName(root)))
         .toList();
   }
 
   private List<String> statements(Method method, CompiledClass root) {
-    return queries(
-        method,
-        root,
-        method.annotations().has("Query") ? "Query" : "NativeQuery",
-        "NamedNativeQuery",
-        "NamedNativeQueries");
+    String annotation = method.annotations().has("Query") ? "Query" : "NativeQuery";
+    return queries(method, root, annotation, /* isNative= */ true);
   }
 
   /** The queries of a method: those of its annotation, or a named query. */
   private List<String> queries(
-      Method method, CompiledClass root, String annotation, String namedQuery, String container) {
+      Method method, CompiledClass root, String annotation, boolean isNative) {
     String name =
         Objects.requireNonNullElse(
             method.annotations().text(annotation, "name"), root.simpleName() + "." + method.name());
@@ -270,9 +265,12 @@ final class Repositories {
     Stream.of("value", "countQuery")
         .flatMap(each -> Stream.ofNullable(method.annotations().text(annotation, each)))
         .forEach(found::add);
-    if (found.isEmpty() && namedQueries.containsKey(name)) {
-      found.add(namedQueries.getProperty(name));
+    String inFile = namedQueries.find(name, isNative);
+    if (found.isEmpty() && inFile != null) {
+      return List.of(inFile); // it replaces the entity's annotation
     }
+    String namedQuery = isNative ? "NamedNativeQuery" : "NamedQuery";
+    String container = isNative ? "NamedNativeQueries" : "NamedQueries";
     List<?> named =
         root.annotations().value(container, "value") instanceof List<?> several
             ? several
@@ -282,7 +280,7 @@ final class Repositories {
         found.add(String.valueOf(query.get("query")));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /**

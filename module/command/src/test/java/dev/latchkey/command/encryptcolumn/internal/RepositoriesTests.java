@@ -20,6 +20,7 @@ import org.springframework.data.domain.Pageable;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
+import org.springframework.mock.env.MockEnvironment;
 
 class RepositoriesTests {
 
@@ -73,6 +74,14 @@ class RepositoriesTests {
     List<Buyer> login(String email);
 
     List<Buyer> search(String part);
+
+    List<Buyer> sorted();
+
+    List<Buyer> findByBuyer_EmailLike(String email);
+
+    List<Buyer> exact(String email);
+
+    List<Buyer> unlisted(String email);
   }
 
   @Test
@@ -89,14 +98,43 @@ class RepositoriesTests {
         Sale.login=select * from buyer where email = ?1
         Sale.search=select b from Buyer b where b.email like ?1
         """);
+    Files.writeString(
+        classes.resolve("META-INF/orm.xml"),
+        """
+        <entity-mappings xmlns="https://jakarta.ee/xml/ns/persistence/orm" version="3.2">
+          <named-query name="Sale.findByBuyer_EmailLike">
+            <query>select b from Buyer b where b.email = ?1</query>
+          </named-query>
+          <entity class="Sale">
+            <named-query name="Sale.sorted">
+              <description>All buyers</description>
+              <query><![CDATA[select b from Buyer b where b.id > 0 order by b.email]]></query>
+            </named-query>
+          </entity>
+        </entity-mappings>""");
+    for (String name : List.of("exact", "unlisted")) {
+      Files.writeString(
+          classes.resolve(name + ".xml"),
+          """
+          <entity-mappings>
+            <named-native-query name="Sale.%s">
+              <query>select * from buyer where email = ?1</query>
+            </named-native-query>
+          </entity-mappings>"""
+              .formatted(name));
+    }
+    MockEnvironment environment =
+        new MockEnvironment().withProperty("spring.jpa.mapping-resources", "exact.xml");
 
-    assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
+    assertThat(EncryptedAttributes.in(List.of(classes), environment))
         .flatMap(each -> each.brokenMethods())
         .map(each -> each.sentence().replaceFirst(":.*", ""))
         .containsExactlyInAnyOrder(
             "Sales.byClerk may go wrong",
             "Sales.byBuyer will stop working",
             "Sales.login will stop working",
+            "Sales.sorted will stop working",
+            "Sales.exact will stop working",
             "Sales.search will stop working");
   }
 
