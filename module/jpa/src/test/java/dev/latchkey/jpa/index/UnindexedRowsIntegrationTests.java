@@ -16,19 +16,13 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 import org.springframework.data.repository.Repository;
 
 /** Rows from before an attribute had its blind index. */
-@ExtendWith(OutputCaptureExtension.class)
 class UnindexedRowsIntegrationTests {
-
-  private static final String WARNING = "sampled rows of account.email have no blind index";
 
   @TempDir Path keys;
 
@@ -52,7 +46,7 @@ class UnindexedRowsIntegrationTests {
   }
 
   @Test
-  void areNamedAtStartupAndFoundByTheirPlaintextUntilTheyAreIndexed(CapturedOutput output) {
+  void areFoundByTheirPlaintextUntilTheyAreIndexed() {
     Schema schema =
         Database.POSTGRESQL
             .create()
@@ -63,14 +57,11 @@ class UnindexedRowsIntegrationTests {
     run(
         version(schema, keys, Account.class),
         application -> {
-          assertThat(output).contains("1 of 1 " + WARNING, "reencrypt --latchkey.keyset=customers");
           application.save(new Account());
           assertFindsBoth(application);
           assertThat(application.reencrypt("customers").failed()).isZero();
         });
     run(version(schema, keys, Account.class), UnindexedRowsIntegrationTests::assertFindsBoth);
-
-    assertThat(output).containsOnlyOnce(WARNING);
   }
 
   private static void assertFindsBoth(Application application) {

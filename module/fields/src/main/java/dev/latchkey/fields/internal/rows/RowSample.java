@@ -45,7 +45,6 @@ public final class RowSample {
   private int opened;
   private int unopened;
   private int unreadable;
-  private int unindexed;
   private int ofUnknownKeys;
   private @Nullable String problem;
 
@@ -101,20 +100,6 @@ public final class RowSample {
           first.read,
           column,
           first.problem);
-    }
-    AttributeColumn.Index index = column.index();
-    if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
-      var keys = column.declared().keysets().get(0); // its run also fills the index
-      logger.warn(
-          "{} of {} sampled rows of {} have no blind index yet, so a unique"
-              + " constraint cannot prevent duplicates of their values{}",
-          first.unindexed,
-          first.read,
-          column,
-          keys.registry().problemsAreListed()
-              ? ""
-              : ". Run the application with --latchkey.action=reencrypt --latchkey.keyset="
-                  + keys.keyset());
     }
   }
 
@@ -172,7 +157,7 @@ public final class RowSample {
             rows,
             TIMEOUT_SECONDS,
             row -> {
-              if (index != null) {
+              if (index != null && row.getBytes(1) != null) {
                 sample.takeIndex(row.getBytes(1), index.index().keyset());
               }
               sample.take(requireNonNull(column.stored(row)), column.cipher(row));
@@ -180,11 +165,7 @@ public final class RowSample {
     return sample;
   }
 
-  private void takeIndex(byte @Nullable [] index, String keyset) {
-    if (index == null) {
-      unindexed += column.declared().cipher().acceptsPlaintext() ? 1 : 0; // else it is a problem
-      return;
-    }
+  private void takeIndex(byte[] index, String keyset) {
     KeysetRegistry registry = column.declared().keysets().get(0).registry();
     long key = KeyIds.ofPrefix(index);
     if (key != KeyIds.NONE
