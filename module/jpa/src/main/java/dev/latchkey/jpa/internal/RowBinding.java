@@ -84,7 +84,7 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
     }
   }
 
-  private final Map<String, List<Bound>> attributes = new ConcurrentHashMap<>();
+  private final Map<EntityPersister, List<Bound>> attributes = new ConcurrentHashMap<>();
   private final RowOpening opening = new RowOpening(this);
   private final WaitingValues waiting = new WaitingValues();
 
@@ -128,19 +128,18 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
 
   @Override
   public boolean onPreUpdate(PreUpdateEvent event) {
+    @Nullable Object[] state = event.getState();
+    boolean usesId = false;
     for (Bound bound : of(event.getPersister())) {
+      usesId |= bound.usesId() && state[bound.index] != null;
       if (bound.row() >= 0 && isReference(event)) {
-        stored(bound, event).forEach(row -> event.getState()[bound.row()] = row);
+        stored(bound, event).forEach(row -> state[bound.row()] = row);
       } else if (bound.row() >= 0 && !isSameRow(bound, event)) {
         throw new LatchkeyException(
             "%s is bound to %s, which changed".formatted(bound.attribute, bound.bindTo()),
             "Bind it to an attribute that never changes.");
       }
     }
-    @Nullable Object[] state = event.getState();
-    boolean usesId =
-        of(event.getPersister()).stream()
-            .anyMatch(bound -> bound.usesId() && state[bound.index] != null);
     Object id =
         usesId
             ? Sessions.storedId(event.getId(), event.getPersister(), true, event.getSession())
@@ -307,7 +306,7 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
   }
 
   private List<Bound> of(EntityPersister persister) {
-    return attributes.computeIfAbsent(persister.getEntityName(), name -> find(persister));
+    return attributes.computeIfAbsent(persister, RowBinding::find);
   }
 
   private static List<Bound> find(EntityPersister persister) {
