@@ -73,7 +73,7 @@ final class Casts {
       longestKept.accumulateAndGet(size, Math::max);
       return;
     }
-    cipher.padding().fitInto(this, form.longest(change));
+    cipher.padding().limitTo(form.longest(change));
     if (cipher.size(value, form) == size) {
       throw new LatchkeyException(
           "%s cannot be saved: @ColumnTransformer changes a ciphertext of %s %s"

@@ -154,7 +154,6 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
     }
     EncryptedAttribute attribute = EncryptedAttributes.find(type);
     if (attribute != null) {
-      attribute.requireKept(RowValue.unwrap(value), session);
       for (ColumnGuard watched :
           columns.getOrDefault(attribute.declared().cipher().name(), List.of())) {
         try {
@@ -163,6 +162,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
           throw SessionWrites.failed("Cannot check column " + watched, ex, session);
         }
       }
+      attribute.requireKept(RowValue.unwrap(value), session); // with the padding for its table
     } else if (type instanceof ComponentType embeddable) {
       @Nullable Object[] values = embeddable.getPropertyValues(value);
       for (int i = 0; i < embeddable.getSubtypes().length; i++) {

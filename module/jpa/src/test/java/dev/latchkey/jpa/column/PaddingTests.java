@@ -8,20 +8,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.fields.FieldCipher;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.cfg.MultiTenancySettings;
+import org.hibernate.context.spi.TenantSchemaMapper;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 
 /** A dump shows one length for all values of a boolean or an enum. */
 @Tag("slow")
@@ -145,6 +151,43 @@ class PaddingTests {
                   schema.jdbc().sql("select length(diagnosis) from visit").query(int.class).list())
               .containsExactly(59, 59);
         });
+  }
+
+  @Test
+  void padsAsFarAsTheColumnOfEachTenantAllows() {
+    Schema schema = Database.H2.create();
+    Map.of("NARROW", 60, "WIDE", 255)
+        .forEach(
+            (tenant, room) ->
+                schema.execute(
+                    "create schema " + tenant,
+                    ("create table %s.patient (id bigint primary key, pregnant varbinary(38),"
+                            + " diagnosis varchar(%s), twin_pregnant boolean, twin_diagnosis smallint)")
+                        .formatted(tenant, room)));
+    TenantSchemaMapper<Object> schemas = Object::toString;
+
+    run(
+        version(schema, keys, Patient.class)
+            .withBean(
+                HibernatePropertiesCustomizer.class,
+                () -> all -> all.put(MultiTenancySettings.MULTI_TENANT_SCHEMA_MAPPER, schemas)),
+        application -> {
+          saveAs("NARROW", Patient.of(1, true, Diagnosis.FLU), application);
+          saveAs("WIDE", Patient.of(1, true, Diagnosis.FLU), application);
+          saveAs("WIDE", Patient.of(2, true, Diagnosis.NOT_YET_KNOWN_TO_ANY_DOCTOR), application);
+          saveAs("NARROW", Patient.of(2, true, Diagnosis.ASTHMA), application);
+        });
+
+    assertThat(schema.text("select distinct length(diagnosis) from narrow.patient"))
+        .isEqualTo("59");
+    assertThat(schema.text("select distinct length(diagnosis) from wide.patient")).isEqualTo("87");
+  }
+
+  private static void saveAs(Object tenant, Patient patient, Application application) {
+    try (Session session =
+        application.factory().withOptions().tenantIdentifier(tenant).openSession()) {
+      session.inTransaction(_ -> session.persist(patient));
+    }
   }
 
   private static List<String> lengths(Schema schema) {

@@ -633,7 +633,6 @@ class IndexStepsIntegrationTests {
         application -> {
           save(application, LongStream.rangeClosed(1, 30).toArray());
           awaitRows(application);
-          application.jobs().stop(); // a count that precedes the probe would start a run
           schema.execute(
               "update account set email_index = overlay(email_index placing '\\x00000007' from 2), email_next = overlay(email_next placing '\\x00000008' from 2) where id > 18");
           awaitProblem("index-key-unknown", "unique constraints may miss them", application);
@@ -642,7 +641,6 @@ class IndexStepsIntegrationTests {
               .hasMessageContaining("a key that keyset index lacks");
 
           schema.execute("delete from account where id > 18", "drop index twin");
-          application.jobs().start();
           send(KeyAction.ROTATE, application);
           awaitProblem("rotation-blocked", "email_next", application);
           application.rotate("index");

@@ -11,6 +11,7 @@ import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
+import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
@@ -339,6 +340,73 @@ class MisreadColumnsIntegrationTests {
   @Test
   void refusesAUniqueValueAmongRowsOfOtherIndexKeysOnMySql() {
     writeWithOwnKeys(mysql("misread_index"), "varbinary(21)");
+  }
+
+  @Test
+  void refusesTheFirstUniqueValueIfOtherKeysHaveFilledTheTableSinceStartup() {
+    Schema schema =
+        Database.POSTGRESQL
+            .create()
+            .execute(
+                "create table account (id bigint primary key, shop int, visits int, email text,"
+                    + " email_index bytea unique)");
+    String noCounts = "latchkey.fields.count-interval=0";
+
+    run(
+        Application.version(schema, keys.resolve("second"), Account.class)
+            .withPropertyValues(noCounts),
+        second ->
+            run(
+                version(schema, Account.class).withPropertyValues(noCounts),
+                first -> {
+                  first.save(Account.of(1, 1, "ann@x"));
+
+                  assertThat(refusal(() -> second.save(Account.of(2, 1, "ann@x"))))
+                      .hasMessageContaining("Account.email cannot be saved");
+                  first.save(Account.of(3, 1, "bob@x"));
+                }));
+  }
+
+  @Entity(name = "account")
+  static class PairedAccount {
+    @Id Long id;
+
+    @Encrypted(
+        value = "customers",
+        index = @BlindIndex(keyset = "index", nextColumn = "email_next"))
+    String email;
+  }
+
+  @Test
+  void asksForNoRunIfACountIsFirstToSeeRowsOfUnknownKeys() {
+    Schema schema =
+        Database.POSTGRESQL
+            .create()
+            .execute(
+                "create table account (id bigint primary key, email text,"
+                    + " email_index bytea unique, email_next bytea unique)");
+
+    run(
+        version(schema, PairedAccount.class).withPropertyValues("latchkey.fields.count-interval=0"),
+        it -> {
+          it.jobs().stop();
+          for (long id = 1; id <= 30; id++) {
+            PairedAccount account = new PairedAccount();
+            account.id = id;
+            account.email = id + "@x";
+            it.save(account);
+          }
+          schema.execute(
+              "update account set email_index = overlay(email_index placing '\\x00000007' from 2),"
+                  + " email_next = overlay(email_next placing '\\x00000008' from 2) where id > 18");
+
+          it.keyset("index").perform(KeyAction.COUNT, null, false, "alice");
+
+          KnownRows rows = it.context().getBean(KnownRows.class);
+          await().until(() -> !rows.missedRows("index").isEmpty());
+          assertThat(rows.problems())
+              .anyMatch(each -> each.kind().name().equals("index-key-unknown"));
+        });
   }
 
   private void writeWithOwnKeys(Schema schema, String bytes) {

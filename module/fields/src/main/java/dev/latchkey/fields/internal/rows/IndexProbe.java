@@ -78,14 +78,6 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds)
    * many rows, as it does for an optional attribute, reads both ends of the table.
    *
    * @param most how many rows to read at one end
-   */
-  public Unindexed unindexed(int most, int named) {
-    return unindexed(most, named, key -> {});
-  }
-
-  /**
-   * Takes the same look.
-   *
    * @param example receives a query for the key of a ciphertext that it has found
    */
   public Unindexed unindexed(int most, int named, Consumer<LongSupplier> example) {
@@ -216,6 +208,11 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds)
         ("(%1$s is null or %1$s < ?" + gaps + " or %1$s >= ?)")
             .formatted(rows.column().sql().column()),
         bounds(keys));
+  }
+
+  /** Returns whether a row has the index of a key by which no search looks. */
+  public boolean findsOtherKeys() {
+    return count(namingNoneOf(keys, rows.column().sql().column()), 1) > 0;
   }
 
   /** The IDs of rows with a usable index. */

@@ -8,7 +8,9 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.lang.reflect.Type;
 import java.time.Clock;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates the ciphers of an application's columns. */
 public record ColumnCiphers(
@@ -16,10 +18,17 @@ public record ColumnCiphers(
     PlaintextPolicy plaintext,
     FieldCipherUses uses,
     InexactValues inexact,
-    FailedReads failedReads) {
+    FailedReads failedReads,
+    Map<String, Long> rooms) {
 
   public ColumnCiphers(KeysetRegistry keysets, PlaintextPolicy plaintext, FieldCipherUses uses) {
-    this(keysets, plaintext, uses, new InexactValues(), new FailedReads(Clock.systemUTC()));
+    this(
+        keysets,
+        plaintext,
+        uses,
+        new InexactValues(),
+        new FailedReads(Clock.systemUTC()),
+        new ConcurrentHashMap<>());
   }
 
   /**
@@ -59,7 +68,11 @@ public record ColumnCiphers(
         new ValueCipher<>(
             name,
             codec,
-            new Padding(codec.longestConstant()),
+            new Padding(
+                codec.longestConstant(),
+                name.toLowerCase(Locale.ROOT),
+                rooms,
+                () -> Long.MAX_VALUE),
             contexts,
             reader,
             /* plaintextReads= */ null,

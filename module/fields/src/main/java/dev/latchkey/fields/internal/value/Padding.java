@@ -1,7 +1,6 @@
 package dev.latchkey.fields.internal.value;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
@@ -10,43 +9,48 @@ import java.util.function.LongSupplier;
 /**
  * Appends spaces to the JSON of a boolean or an enum, whose length would show the value. If a
  * column is too short for the longest constant, the padding only fills the column: all values that
- * can be saved there still have one length.
+ * can be saved there still have one length. Rooms are in bytes of ciphertext.
  */
 public final class Padding {
 
   private final int longest;
+  private final String column;
+  private final Map<String, Long> limits;
   private final LongSupplier ownRoom;
-  private final Map<Object, Long> rooms = new HashMap<>();
-  private volatile long leastRoom = Long.MAX_VALUE;
+
+  @SuppressWarnings("ThreadLocalUsage") // each attribute has its own tables
+  private final ThreadLocal<Map<String, Long>> rooms = ThreadLocal.withInitial(HashMap::new);
 
   /**
    * Creates the padding of one attribute.
    *
    * @param longest the bytes of its longest value; 0 if its values are not padded
+   * @param limits are shared by all ciphers of the application, by the name of their column
    */
-  Padding(int longest) {
-    this(longest, () -> Long.MAX_VALUE);
-  }
-
-  private Padding(int longest, LongSupplier ownRoom) {
+  Padding(int longest, String column, Map<String, Long> limits, LongSupplier ownRoom) {
     this.longest = longest;
+    this.column = column;
+    this.limits = limits;
     this.ownRoom = ownRoom;
   }
 
-  /** Returns the padding for one more table, whose room does not limit the other tables. */
+  /** Returns the padding for the table of a run, whose room does not limit other tables. */
   Padding within(LongSupplier room) {
-    return new Padding(longest, () -> Math.min(leastRoom, room.getAsLong()));
+    return new Padding(longest, column, limits, room);
+  }
+
+  /** Limits the padding of every cipher of the column from now on. */
+  public void limitTo(long room) {
+    limits.merge(column, room, Math::min);
   }
 
   /**
-   * Notes how many bytes a ciphertext can have in one table, such as the history of an entity.
-   *
-   * @param table replaces what was noted for an equal object
+   * Notes the room of a table that this thread is about to write. The converter that then encrypts
+   * the value knows neither the connection nor the tenant.
    */
-  public synchronized void fitInto(Object table, long room) {
+  public void fitInto(String table, long room) {
     if (longest > 0) {
-      rooms.put(table, room);
-      leastRoom = Collections.min(rooms.values());
+      rooms.get().put(table, room);
     }
   }
 
@@ -54,9 +58,11 @@ public final class Padding {
     if (json.length >= longest) {
       return json;
     }
-    long room = Math.min(leastRoom, ownRoom.getAsLong());
-    boolean isTight = room < longest + StoredForm.MOST_OVERHEAD;
-    int length = isTight ? Math.clamp(room - overhead.getAsInt(), json.length, longest) : longest;
+    long room = Math.min(limits.getOrDefault(column, Long.MAX_VALUE), ownRoom.getAsLong());
+    for (long each : rooms.get().values()) {
+      room = Math.min(room, each);
+    }
+    int length = Math.clamp(room - overhead.getAsInt(), json.length, longest);
     byte[] padded = Arrays.copyOf(json, length);
     Arrays.fill(padded, json.length, length, (byte) ' ');
     return padded;

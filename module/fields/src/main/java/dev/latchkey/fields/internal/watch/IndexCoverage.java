@@ -23,7 +23,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +81,7 @@ final class IndexCoverage {
   private final Map<Optional<String>, Gap> gaps = new ConcurrentHashMap<>();
   private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
   private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
+  private final Set<Optional<String>> written = ConcurrentHashMap.newKeySet();
   private final Set<Optional<String>> withPlaintext = ConcurrentHashMap.newKeySet();
 
   /** For each tenant that was examined since the last run, whether it may have such rows. */
@@ -153,10 +153,15 @@ final class IndexCoverage {
   /**
    * Returns whether more encrypted rows than strays have no usable index. Sends no query, but may
    * wait briefly for the first probe.
+   *
+   * @param isUnique whether the first write probes again. An application with other keys may have
+   *     filled a table that was empty at startup
    */
-  boolean lacksManyRows(Optional<String> tenant) {
+  boolean lacksManyRows(Optional<String> tenant, boolean isUnique) {
     if (!answered.contains(tenant)) {
       probeOf(tenant).await(false);
+    } else if (isUnique && written.add(tenant)) {
+      new ProbeAttempts(() -> probeOtherKeys(tenant), background, clock).await(false);
     }
     return gapsOf(tenant).stream()
         .anyMatch(gap -> gap.effect != Effect.MISSES_FEW || gap.rows.count() > SomeRows.NAMED);
@@ -279,15 +284,22 @@ final class IndexCoverage {
 
   ProbeAttempts probeOf(Optional<String> tenant) {
     return probes.computeIfAbsent(
-        tenant,
-        it ->
-            new ProbeAttempts(
-                () -> it.ifPresentOrElse(this::probeTenant, this::probeAll), background, clock));
+        tenant, it -> new ProbeAttempts(() -> probe(it), background, clock));
   }
 
-  private void probeTenant(String tenant) {
-    DataSource database = index.direct.route().dataSource();
-    probe(index.direct.on(Route.toTenant(database, tenant)), Tally.EMPTY, runs.get());
+  private void probe(Optional<String> tenant) {
+    tenant.ifPresentOrElse(it -> probe(placeOf(it), Tally.EMPTY, runs.get()), this::probeAll);
+  }
+
+  private Column<?> placeOf(String tenant) {
+    return index.direct.on(Route.toTenant(index.direct.route().dataSource(), tenant));
+  }
+
+  private void probeOtherKeys(Optional<String> tenant) {
+    List<Column<?>> places = tenant.isEmpty() ? index.places.get() : List.of(placeOf(tenant.get()));
+    if (places.stream().anyMatch(it -> probeFor(it, keys()).findsOtherKeys())) {
+      probe(tenant);
+    }
   }
 
   private void probeAll() {

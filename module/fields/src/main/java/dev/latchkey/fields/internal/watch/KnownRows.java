@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.FailedReads;
+import dev.latchkey.fields.internal.value.FieldCipherUses;
 import dev.latchkey.fields.internal.value.IndexReencryptor;
 import dev.latchkey.fields.internal.value.NextIndexReencryptor;
 import dev.latchkey.fields.internal.value.StoredValues;
@@ -15,6 +16,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -57,6 +60,7 @@ public final class KnownRows
   private final KeysetRegistry registry;
 
   private final FailedReads reads;
+  private final FieldCipherUses uses;
 
   private final Followers followers;
   private final Supplier<RotationService> rotation;
@@ -95,6 +99,7 @@ public final class KnownRows
       Clock clock) {
     this.registry = ciphers.keysets();
     this.reads = ciphers.failedReads();
+    this.uses = ciphers.uses();
     this.followers = followers;
     this.rotation = rotation;
     Predicate<String> refresh =
@@ -158,10 +163,14 @@ public final class KnownRows
 
   /**
    * Rows of the next key in a unique index mean that the store has lost a rotation, or only that
-   * this instance has yet to read it. An {@link IndexPair} refreshes the keys itself.
+   * this instance has yet to read it. An {@link IndexPair} refreshes the keys itself. It has to see
+   * rows of unknown keys before a run takes them for rows without an index.
    */
   private void refreshIfBehind(RegisteredColumn index, long key) {
-    if (registry.snapshot(index.keyset()).metadata().state(key).orElse(null) == KeyState.PENDING
+    if (key == KeyIds.NONE) {
+      pairs.keySet().stream().filter(it -> it.has(index)).forEach(IndexPair::step);
+    } else if (registry.snapshot(index.keyset()).metadata().state(key).orElse(null)
+            == KeyState.PENDING
         && pairOf(index).isEmpty()
         && mayBeUnique(index)) {
       var _ = pairing.refresh().test(index.keyset());
@@ -246,8 +255,8 @@ public final class KnownRows
   }
 
   /** Returns whether encrypted rows lack a usable index. May wait briefly for the first probe. */
-  boolean lacksManyRows(IndexCoverage.Index index, @Nullable String tenant) {
-    return coverageOf(index).lacksManyRows(Optional.ofNullable(tenant))
+  boolean lacksManyRows(IndexCoverage.Index index, @Nullable String tenant, boolean isUnique) {
+    return coverageOf(index).lacksManyRows(Optional.ofNullable(tenant), isUnique)
         || pairs.keySet().stream()
             .filter(pair -> haveSameSource(pair.next().direct(), index.direct()))
             .anyMatch(pair -> pair.guard() == ColumnPair.Guard.UNKNOWN_KEYS);
@@ -551,9 +560,26 @@ public final class KnownRows
         Stream.of(
                 pairs.values().stream().flatMap(Optional::stream).map(Following::refresh),
                 indexes.stream().map(each -> each.probeOf(Optional.empty()).start(true)),
+                columns.stream().map(WatchedColumn::column).flatMap(this::fitPadding),
                 Stream.ofNullable(columns.isEmpty() ? null : schedule)
                     .map(CountSchedule::firstPartsCounted))
             .flatMap(each -> each));
+  }
+
+  /** A {@code FieldCipher} has no connection, so only its re-encryption leads to its column. */
+  private Stream<CompletableFuture<@Nullable Void>> fitPadding(RegisteredColumn column) {
+    if (column.reencryptor() instanceof StoredValues values
+        && values.cipher().codec().longestConstant() > 0
+        && uses.withoutAttribute(column.keyset()).stream()
+            .anyMatch(values.cipher().name()::equalsIgnoreCase)) {
+      Runnable fit =
+          () ->
+              column.parts().get().stream()
+                  .map(it -> values.form().longest(it.column().room()))
+                  .forEach(values.cipher().padding()::limitTo);
+      return Stream.of(CompletableFuture.runAsync(fit, probes));
+    }
+    return Stream.empty();
   }
 
   private synchronized void follow() {

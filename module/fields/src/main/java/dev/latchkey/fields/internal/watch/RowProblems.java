@@ -54,10 +54,6 @@ final class RowProblems {
 
   private RowProblems() {}
 
-  static Stream<Problem> of(WatchedColumn count) {
-    return of(count, List.of(), /* admitsDuplicates= */ false);
-  }
-
   /**
    * The problems of a column.
    *

@@ -56,7 +56,10 @@ final class UnguardedKeys implements IndexedTable {
     if (keys == null
         && columns().stream()
             .anyMatch(
-                it -> hasPlaintext(it, tenant) || hasOtherIndexes(it) || hasGaps(it, tenant))) {
+                it ->
+                    hasPlaintext(it, tenant)
+                        || hasOtherIndexes(it)
+                        || hasGaps(it, tenant, /* isUnique= */ false))) {
       keys = tables.awaitKeysOf(table, tenant, () -> routesTo(tenant));
     }
     List<UnguardedKey> unguarded = new ArrayList<>();
@@ -65,7 +68,9 @@ final class UnguardedKeys implements IndexedTable {
         List<AttributeColumn> withPlaintext =
             each.columns().stream().filter(it -> hasPlaintext(it, tenant)).toList();
         List<AttributeColumn> withGaps =
-            each.columns().stream().filter(it -> hasGaps(it, tenant)).toList();
+            each.columns().stream()
+                .filter(it -> hasGaps(it, tenant, /* isUnique= */ true))
+                .toList();
         if (!withPlaintext.isEmpty()
             || !withGaps.isEmpty()
             || !each.rule().hasMoved()
@@ -95,8 +100,8 @@ final class UnguardedKeys implements IndexedTable {
         && rows.get().mayLackPlaintextRows(indexes.apply(column), tenant);
   }
 
-  private boolean hasGaps(AttributeColumn column, @Nullable String tenant) {
-    return rows.get().lacksManyRows(indexes.apply(column), tenant);
+  private boolean hasGaps(AttributeColumn column, @Nullable String tenant, boolean isUnique) {
+    return rows.get().lacksManyRows(indexes.apply(column), tenant, isUnique);
   }
 
   private boolean hasOtherIndexes(AttributeColumn column) {

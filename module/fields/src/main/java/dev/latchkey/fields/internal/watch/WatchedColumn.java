@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -80,7 +79,10 @@ final class WatchedColumn implements OnePassCount {
         column, () -> UsableKeys.ofIndexes(column.keyset(), registry), null, null, clock);
   }
 
-  /** Sets what receives each key that a pass meets, before the result of the pass is known. */
+  /**
+   * Sets what receives each key that a pass meets, before the result of the pass is known. {@link
+   * KeyIds#NONE} stands for the rows without a usable key.
+   */
   void beforeReporting(LongConsumer listener) {
     keyListener = listener;
   }
@@ -202,11 +204,15 @@ final class WatchedColumn implements OnePassCount {
   }
 
   private void advance(Pass pass, boolean isAsked) {
-    Set<Long> met = pass.result().tally().byKey().keySet();
+    Tally before = pass.result().tally();
     List<Pass.Share> shares = pass.step();
-    pass.result().tally().byKey().keySet().stream()
-        .filter(key -> !met.contains(key))
+    Tally after = pass.result().tally();
+    after.byKey().keySet().stream()
+        .filter(key -> !before.byKey().containsKey(key))
         .forEach(keyListener::accept);
+    if (after.unusable().exist() && !before.unusable().exist()) {
+      keyListener.accept(KeyIds.NONE);
+    }
     if (coverage != null) {
       for (Pass.Share each : shares) {
         if (each.hasEnded() || !isAsked) {

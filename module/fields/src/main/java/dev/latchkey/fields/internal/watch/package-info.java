@@ -23,8 +23,8 @@
  * rows decrypts. Startup also fails, before it creates a keyset, if the keyset's rows are already
  * encrypted with unknown keys. If the rows of a new keyset cannot be sampled, the application
  * starts without the keyset, and the status says so. There is only a warning if some sampled rows
- * cannot be read or lack their blind index, or if their indexes were computed with a key that the
- * index keyset does not have. In the last case, the status asks for {@code reencrypt}.
+ * cannot be read, or if their indexes were computed with a key that the index keyset does not have.
+ * In the last case, the status asks for {@code reencrypt}.
  *
  * <p>{@link MisreadColumns} compares the mapping with the columns and former converters that the
  * keysets have recorded. Where they differ, it searches the column in the same way as {@link
@@ -72,7 +72,7 @@
  *
  * <p>{@link FirstDeployment} refuses a unique key that would compare ciphertexts. {@link
  * UnguardedKeys} decides whether a write has to look for a duplicate itself, from the same probes
- * and counts that searches use.
+ * and counts that searches use. The first write of a unique value also waits for a probe.
  *
  * <h2>Next columns</h2>
  *

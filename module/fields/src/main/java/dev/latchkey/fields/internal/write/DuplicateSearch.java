@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,17 +70,10 @@ public final class DuplicateSearch {
    * Returns whether another row has the values of a pending row. A search that cannot be expressed,
    * or that the database refuses, finds nothing.
    *
-   * @param hasPlaintext whether a column has plaintext rows without an index
-   * @param withGaps the columns whose rows may have the index of an unusable key
-   * @throws LatchkeyException if such a row could be the duplicate
+   * @throws LatchkeyException if a row with the index of an unusable key could be the duplicate
    * @throws SQLException if the connection or the transaction has failed
    */
-  boolean finds(
-      PendingRow row,
-      Predicate<AttributeColumn> hasPlaintext,
-      List<AttributeColumn> withGaps,
-      Connection connection)
-      throws SQLException {
+  boolean finds(PendingRow row, UnguardedKey key, Connection connection) throws SQLException {
     if (!row.changes(this::dependsOn)) {
       return false;
     }
@@ -91,12 +83,12 @@ public final class DuplicateSearch {
       if (value.isEmpty()) {
         return false;
       }
-      values.add(SoughtValue.of(each, value.get(), hasPlaintext.test(each)));
+      values.add(SoughtValue.of(each, value.get(), key.withPlaintext().contains(each)));
     }
     if (ask(() -> search(values, row, connection), connection).orElse(false)) {
       return true;
     }
-    for (AttributeColumn each : withGaps) {
+    for (AttributeColumn each : key.withGaps()) {
       if (ask(() -> hasUnusableIndex(each, row, connection), connection).orElse(false)) {
         throw unusableIndexes(each);
       }
@@ -152,15 +144,11 @@ public final class DuplicateSearch {
    * written rows show to which rows the statement applied.
    */
   boolean findsWritten(
-      Object value,
-      AttributeColumn column,
-      Predicate<AttributeColumn> hasPlaintext,
-      List<AttributeColumn> withGaps,
-      Connection connection)
+      Object value, AttributeColumn column, UnguardedKey key, Connection connection)
       throws SQLException {
     for (PendingRow each :
         ask(() -> StoredRow.with(value, column, connection), connection).orElse(List.of())) {
-      if (finds(each, hasPlaintext, withGaps, connection)) {
+      if (finds(each, key, connection)) {
         return true;
       }
     }

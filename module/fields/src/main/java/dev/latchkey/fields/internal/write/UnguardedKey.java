@@ -17,14 +17,14 @@ public record UnguardedKey(
 
   /** Returns whether the key would reject a pending row, if every row had its current index. */
   public boolean rejects(PendingRow row, Connection connection) throws SQLException {
-    return search.finds(row, withPlaintext::contains, withGaps, connection);
+    return search.finds(row, this, connection);
   }
 
   /** Returns the same for the rows to which a bulk statement has written a value. */
   public boolean rejectsWritten(Object value, AttributeColumn column, Connection connection)
       throws SQLException {
     return search.columns().equals(List.of(column))
-        && search.findsWritten(value, column, withPlaintext::contains, withGaps, connection);
+        && search.findsWritten(value, column, this, connection);
   }
 
   public String name() {

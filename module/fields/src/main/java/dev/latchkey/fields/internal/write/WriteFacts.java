@@ -39,8 +39,10 @@ record WriteFacts(
    */
   record Type(ColumnShape shape, boolean stores, List<String> dropDefault) {}
 
-  /** Why a value must not be written; null if it may. */
+  /** Why a value must not be written; null if it may. Fits its padding into the column first. */
   @Nullable Objection objectionTo(Object value, ValueCipher<Object> cipher, boolean readsBack) {
+    long room = type == null ? ColumnShape.UNLIMITED : type.shape.room();
+    cipher.padding().fitInto(column.table(), column.form().longest(room));
     List<Obstacle> destroying = readsBack && !isReadable ? computing() : destroying();
     if (!destroying.isEmpty()) {
       return new Objection(
@@ -109,20 +111,20 @@ record WriteFacts(
 
   /** The triggers that destroy every ciphertext. */
   List<Obstacle> destroying() {
-    return with(Effect.COMPUTES, Effect.COMPUTES).stream().map(WriteFacts::obstacle).toList();
+    return atLeast(Effect.COMPUTES);
   }
 
   /** The triggers that destroy ciphertexts in any row. A write without a read-back avoids them. */
   List<Obstacle> computing() {
-    return with(Effect.MAY_COMPUTE, Effect.COMPUTES).stream().map(WriteFacts::obstacle).toList();
+    return atLeast(Effect.MAY_COMPUTE);
   }
 
-  private List<Trigger> with(Effect least, Effect most) {
+  private List<Obstacle> atLeast(Effect least) {
     return triggers.isEmpty()
         ? List.of()
         : triggers.entrySet().stream()
-            .filter(it -> it.getValue().compareTo(least) >= 0 && it.getValue().compareTo(most) <= 0)
-            .map(Map.Entry::getKey)
+            .filter(it -> it.getValue().compareTo(least) >= 0)
+            .map(it -> obstacle(it.getKey()))
             .toList();
   }
 

@@ -3,7 +3,6 @@ package dev.latchkey.fields.internal.write;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.reencryption.internal.Route;
-import dev.latchkey.sql.internal.catalog.ColumnShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -137,14 +135,6 @@ final class WriteFactsCache {
     if (!facts.isOnlyTable()) {
       places.remove(anySchema);
     }
-    long room =
-        everywhere().stream()
-            .flatMap(each -> Stream.ofNullable(each.type()))
-            .filter(WriteFacts.Type::stores)
-            .mapToLong(each -> each.shape().room())
-            .min()
-            .orElse(ColumnShape.UNLIMITED);
-    column.declared().cipher().padding().fitInto(this, column.form().longest(room));
     return place;
   }
 

@@ -129,7 +129,7 @@ class RowGroupsIntegrationTests {
     assertThat(probe.countUnindexed(Content.PLAINTEXT, 3)).isEqualTo(3);
     assertThat(probe.indexed(120))
         .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
-    assertThat(probe.unindexed(121, 120).ids())
+    assertThat(probe.unindexed(121, 120, _ -> {}).ids())
         .containsExactlyInAnyOrderElementsOf(
             ids(kind -> kind.content == Content.CIPHERTEXT && !searched.contains(kind.key)));
   }

@@ -42,6 +42,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -56,6 +57,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -240,6 +243,37 @@ class KnownRowsTests {
                 assertThat(context.getBean(ProblemList.class).current())
                     .anyMatch(it -> it.text().contains("(ID x of tenant B)"));
               }
+            });
+  }
+
+  static class Weekdays {
+
+    @Bean
+    Reencryption<String> weekdays(FieldCiphers ciphers, DataSource database) {
+      return weekday(ciphers)
+          .reencryptText(JdbcColumn.of(database, "customer", "id", String.class, "weekday"));
+    }
+  }
+
+  private static EncryptedColumn<DayOfWeek> weekday(FieldCiphers ciphers) {
+    return ciphers.of("customers").column("customer", "weekday", DayOfWeek.class);
+  }
+
+  /** Without padding, Monday needs 59 characters, and Wednesday 63. */
+  @ParameterizedTest
+  @CsvSource({"60, 59", "255, 63"})
+  void padsTheValuesOfAFieldCipherAsFarAsTheirColumnAllows(int room, int length) {
+    jdbc.execute("alter table customer add weekday varchar(%s)".formatted(room));
+
+    application
+        .withUserConfiguration(Weekdays.class)
+        .run(
+            context -> {
+              EncryptedColumn<DayOfWeek> column = weekday(context.getBean(FieldCiphers.class));
+
+              assertThat(column.toText(DayOfWeek.MONDAY)).hasSize(length);
+              assertThat(column.fromText(column.toText(DayOfWeek.WEDNESDAY)))
+                  .isEqualTo(DayOfWeek.WEDNESDAY);
             });
   }
 

@@ -89,14 +89,14 @@ class UnaskedCountTests {
             WatchedColumn column = watched(context);
             column.countPart();
             firstRows.add(column.known().tally().plaintext().ids());
-            assertThat(RowProblems.of(column))
+            assertThat(RowProblems.of(column, List.of(), /* admitsDuplicates= */ false))
                 .singleElement()
                 .extracting(Problem::text)
                 .asString()
                 .startsWith("at least 25000 of");
 
             column.countPart();
-            assertThat(RowProblems.of(column))
+            assertThat(RowProblems.of(column, List.of(), /* admitsDuplicates= */ false))
                 .singleElement()
                 .extracting(Problem::text)
                 .asString()
@@ -185,10 +185,10 @@ class UnaskedCountTests {
           jdbc.execute("delete from customer where id = 7");
 
           column.countPart();
-          assertThat(RowProblems.of(column)).hasSize(1);
+          assertThat(RowProblems.of(column, List.of(), /* admitsDuplicates= */ false)).hasSize(1);
           column.countPart();
           column.countPart();
-          assertThat(RowProblems.of(column)).isEmpty();
+          assertThat(RowProblems.of(column, List.of(), /* admitsDuplicates= */ false)).isEmpty();
         });
   }
 
