@@ -11,3 +11,4 @@ create table card (customer bigint, customer_key int, number varchar(255));
 create table phone (customer bigint, number varchar(255));
 create table passport (customer bigint, number varchar(255));
 create table supplier (id uuid primary key, version bigint, iban varchar(255));
+create table plain_supplier (id uuid primary key, version bigint, iban varchar(255));
