@@ -48,9 +48,8 @@ final class Experiment {
   }
 
   void assertNoDifference(Path directory) throws IOException {
-    Random random = new Random(new Random(seed).nextLong());
-    List<Model> models =
-        IntStream.range(0, MODELS).mapToObj(n -> Model.random("M" + n, random)).toList();
+    Random random = random();
+    List<Model> models = models(random);
     Model unsupported =
         Model.unsupported(
             "M" + MODELS, seed % 2 == 0 ? Extra.IN_JSON : Extra.DATABASE_TIME, random);
@@ -60,6 +59,28 @@ final class Experiment {
       compare(models, classes);
       compare(List.of(unsupported), classes);
     }
+    assertNoFault();
+  }
+
+  private Random random() {
+    return new Random(new Random(seed).nextLong());
+  }
+
+  private static List<Model> models(Random random) {
+    return IntStream.range(0, MODELS).mapToObj(n -> Model.random("M" + n, random)).toList();
+  }
+
+  List<Model> models() {
+    return models(random());
+  }
+
+  /** Compares an application that has the encrypted twins of all models with their plain twins. */
+  void assertNoDifference(ApplicationContext encrypted) {
+    compare(models(), encrypted, encrypted.getClassLoader());
+    assertNoFault();
+  }
+
+  private void assertNoFault() {
     assertThat(faults)
         .withFailMessage("Seed %s:%n%n%s", seed, String.join("\n\n", faults))
         .isEmpty();
@@ -73,14 +94,7 @@ final class Experiment {
             encrypted -> {
               Throwable failure = encrypted.getStartupFailure();
               if (failure == null) {
-                application("plain", models, classes)
-                    .run(
-                        plain -> {
-                          assertThat(plain).hasNotFailed();
-                          new Listeners(models).register(plain, seed % 4 == 0);
-                          new Listeners(models).register(encrypted, seed % 4 == 0);
-                          models.forEach(model -> compare(model, plain, encrypted));
-                        });
+                compare(models, encrypted, classes);
               } else if (models.size() > 1) {
                 compare(models.subList(0, models.size() / 2), classes);
                 compare(models.subList(models.size() / 2, models.size()), classes);
@@ -88,6 +102,17 @@ final class Experiment {
                   || !Refusals.lists(failure)) {
                 faults.add("startup: %s%n  %s".formatted(Twins.describe(failure), models.get(0)));
               }
+            });
+  }
+
+  private void compare(List<Model> models, ApplicationContext encrypted, ClassLoader classes) {
+    application("plain", models, classes)
+        .run(
+            plain -> {
+              assertThat(plain).hasNotFailed();
+              new Listeners(models).register(plain, seed % 4 == 0);
+              new Listeners(models).register(encrypted, seed % 4 == 0);
+              models.forEach(model -> compare(model, plain, encrypted));
             });
   }
 
@@ -101,7 +126,6 @@ final class Experiment {
 
   private ApplicationContextRunner application(
       String twin, List<Model> models, ClassLoader classes) {
-    Schema schema = schemas.get();
     return Entities.with(
             models.stream()
                 .flatMap(model -> Stream.of(model.parent(), model.entity()))
@@ -109,15 +133,21 @@ final class Experiment {
                 .toArray(Class<?>[]::new))
         .withClassLoader(classes)
         .withBean(Recorder.class, Recorder::new)
-        .withPropertyValues(
-            "latchkey.keysets.index.template=HMAC_SHA256_PRF",
-            "spring.datasource.url=" + schema.url(),
-            "spring.datasource.username=" + schema.user(),
-            "spring.datasource.hikari.minimum-idle=1",
-            // a re-encryption is a write that the plain twin lacks, and a snapshot would notice it
-            "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED",
-            "spring.jpa.hibernate.ddl-auto=create-only",
-            "spring.jpa.properties.hibernate.hbm2ddl.halt_on_error=true",
-            "spring.jpa.properties.hibernate.jdbc.batch_size=" + (seed % 3 == 0 ? 10 : 1));
+        .withPropertyValues(properties().toArray(String[]::new));
+  }
+
+  /** Returns the properties of an application with a new schema. */
+  List<String> properties() {
+    Schema schema = schemas.get();
+    return List.of(
+        "latchkey.keysets.index.template=HMAC_SHA256_PRF",
+        "spring.datasource.url=" + schema.url(),
+        "spring.datasource.username=" + schema.user(),
+        "spring.datasource.hikari.minimum-idle=1",
+        // a re-encryption is a write that the plain twin lacks, and a snapshot would notice it
+        "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED",
+        "spring.jpa.hibernate.ddl-auto=create-only",
+        "spring.jpa.properties.hibernate.hbm2ddl.halt_on_error=true",
+        "spring.jpa.properties.hibernate.jdbc.batch_size=" + (seed % 3 == 0 ? 10 : 1));
   }
 }
