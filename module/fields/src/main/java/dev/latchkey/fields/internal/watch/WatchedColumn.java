@@ -81,7 +81,7 @@ final class WatchedColumn implements OnePassCount {
 
   /**
    * Sets what receives each key that a pass meets, before the result of the pass is known. {@link
-   * KeyIds#NONE} stands for the rows without a usable key.
+   * KeyIds#NONE} represents the rows without a usable key.
    */
   void beforeReporting(LongConsumer listener) {
     keyListener = listener;
