@@ -80,12 +80,6 @@
       <artifactId>log4j-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>com.lmax</groupId>
-      <artifactId>disruptor</artifactId>
-      <version>4.0.0</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>
@@ -136,6 +130,12 @@
         <dependency>
           <groupId>org.quartz-scheduler</groupId>
           <artifactId>quartz</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.lmax</groupId>
+          <artifactId>disruptor</artifactId>
+          <version>4.0.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
