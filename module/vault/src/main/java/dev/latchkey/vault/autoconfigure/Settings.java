@@ -1,6 +1,5 @@
 package dev.latchkey.vault.autoconfigure;
 
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MissingSettingException;
