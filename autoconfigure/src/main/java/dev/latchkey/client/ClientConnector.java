@@ -36,6 +36,7 @@ final class ClientConnector<T> implements Connector {
   private final RawProperties properties;
   private final Set<ClientSecret> checked = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
+  private final Set<String> finished = ConcurrentHashMap.newKeySet();
   private final SharedLogin sharedLogin = new SharedLogin();
 
   ClientConnector(
@@ -119,14 +120,27 @@ final class ClientConnector<T> implements Connector {
     }
     Optional<RotatingCredentials> credentials =
         secrets.of(bean).flatMap(secret -> connect(client.type().cast(instance), bean, secret));
-    if (credentials.isEmpty()) {
-      sharedLogin.leaveIn(instance, bean);
+    if (credentials.isEmpty() && sharedLogin.hasUnreadPart()) {
+      sharedLogin.leaveIn(holderIn(instance), bean);
     }
-    // not before: a bean with a secret may turn out to wrap one without
-    if (sharedLogin.hasUnreadPart() && withSecret().allMatch(asked::contains)) {
-      sharedLogin.requireReadable();
-    }
+    finished.add(bean);
+    checkSharedLogin();
     return credentials;
+  }
+
+  /** Refuses a client that has got an unreadable login, and removes that once all clients exist. */
+  void checkSharedLogin() {
+    // not before: a bean with a secret may turn out to wrap one without
+    if (sharedLogin.hasUnreadPart() && withSecret().allMatch(finished::contains)) {
+      sharedLogin.requireReadable();
+      if (finished.containsAll(secrets.beanNames())) {
+        sharedLogin.removeMarks();
+      }
+    }
+  }
+
+  private Object holderIn(Object instance) {
+    return client instanceof BootLogin boot ? boot.holderIn(instance) : instance;
   }
 
   private Optional<RotatingCredentials> connect(T instance, String bean, ClientSecret secret) {
@@ -144,7 +158,7 @@ final class ClientConnector<T> implements Connector {
             .filter(StringUtils::hasText)
             .map(read::withInheritedUsername)
             .orElse(read);
-    sharedLogin.removeFrom(client instanceof BootLogin boot ? boot.holderIn(instance) : instance);
+    sharedLogin.removeFrom(holderIn(instance));
     client.connect(instance, bean, credentials);
     if (checked.add(secret)) {
       warnOfIgnoredSettings(secret, hasUsername);

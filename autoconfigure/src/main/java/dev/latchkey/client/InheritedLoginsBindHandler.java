@@ -30,7 +30,7 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
 
   private final RawProperties properties;
   private final SecretClients clients;
-  private final Map<ConfigurationPropertyName, SharedLogin> shared = new HashMap<>();
+  private final Map<ConfigurationPropertyName, ClientConnector<?>> shared = new HashMap<>();
 
   InheritedLoginsBindHandler(BindHandler parent, RawProperties properties, SecretClients clients) {
     super(parent);
@@ -53,7 +53,7 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
     }
     ClientConnector<?> sharing = clients.sharingLoginOf(client).orElse(null);
     if (sharing != null && !MIGRATION_TOOLS.contains(name.getElement(1, Form.UNIFORM))) {
-      shared.put(name, sharing.sharedLogin());
+      shared.put(name, sharing);
       return started;
     }
     if (sharing != null && !sharing.replacesSharedLogin()) {
@@ -67,10 +67,15 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
   @Override
   public @Nullable Object onSuccess(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-    SharedLogin login = shared.get(name);
-    if (login != null) {
-      login.noteBound(field(name), result);
-    }
+    shared.forEach(
+        (part, sharing) -> {
+          if (name.equals(part)) {
+            sharing.sharedLogin().noteBound(field(name), result);
+          } else if (name.isParentOf(part)) {
+            sharing.sharedLogin().noteTarget(result);
+            sharing.checkSharedLogin();
+          }
+        });
     return super.onSuccess(name, target, context, result);
   }
 
@@ -78,9 +83,9 @@ final class InheritedLoginsBindHandler extends AbstractBindHandler {
   public @Nullable Object onFailure(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
-    SharedLogin login = shared.get(name);
-    return login != null && error instanceof LatchkeyException failure
-        ? login.noteUnread(field(name), name.toString(), failure)
+    ClientConnector<?> sharing = shared.get(name);
+    return sharing != null && error instanceof LatchkeyException failure
+        ? sharing.sharedLogin().noteUnread(field(name), name.toString(), failure)
         : super.onFailure(name, target, context, error);
   }
 

@@ -2,9 +2,12 @@ package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
 
@@ -15,7 +18,7 @@ import org.springframework.beans.BeansException;
  */
 final class SharedLogin {
 
-  /** What is bound for a reference that cannot be read. No bean may keep this text. */
+  /** Marks the clients that get a reference that cannot be read, until all of them exist. */
   private static final String UNREAD = "(unreadable secret)";
 
   private record Part(String field, @Nullable Object value) {}
@@ -25,6 +28,7 @@ final class SharedLogin {
   private final Set<Part> bound = ConcurrentHashMap.newKeySet();
   private final Map<String, Failure> failures = new ConcurrentHashMap<>();
   private final Map<String, Object> withoutSecret = new ConcurrentHashMap<>();
+  private final Queue<Object> marked = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isReplaced;
 
@@ -41,6 +45,25 @@ final class SharedLogin {
     noteBound(field, UNREAD);
     failures.put(field, new Failure(property, failure));
     return UNREAD;
+  }
+
+  /** Notes an object that this login is bound to, such as {@code DataSourceProperties}. */
+  void noteTarget(Object target) {
+    if (hasUnreadPart()) {
+      marked.add(target);
+    }
+  }
+
+  /** Leaves the parts that could not be read unset in the objects that they were bound to. */
+  void removeMarks() {
+    for (Object target = marked.poll(); target != null; target = marked.poll()) {
+      BeanWrapper login = new BeanWrapperImpl(target);
+      for (String field : failures.keySet()) {
+        if (UNREAD.equals(partOf(target, field).value()) && login.isWritableProperty(field)) {
+          login.setPropertyValue(field, null);
+        }
+      }
+    }
   }
 
   /** Removes this login from a client that logs in with a secret. */
@@ -60,9 +83,7 @@ final class SharedLogin {
 
   /** Notes a client that logs in without a secret. */
   void leaveIn(Object client, String bean) {
-    if (hasUnreadPart()) {
-      withoutSecret.put(bean, client);
-    }
+    withoutSecret.put(bean, client);
   }
 
   boolean hasUnreadPart() {

@@ -285,6 +285,9 @@ class InheritedPasswordIntegrationTests {
       assertThat(user(context)).isEqualTo(production);
       assertThat(TableReaders.user(context.getBean("reports", DataSource.class)))
           .isEqualTo(developer);
+      assertThat(context.getBean(DataSourceProperties.class))
+          .extracting(DataSourceProperties::getUsername, DataSourceProperties::getPassword)
+          .containsOnlyNulls();
       assertThat(ConfiguredPolicies.of("application", context.getEnvironment()))
           .doesNotContain("/dev");
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.hikari;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
@@ -33,7 +34,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
@@ -104,9 +107,45 @@ class SecondPoolTests {
         .withUserConfiguration(second)
         .withInitializer(Inherited.properties("spring.datasource.password=" + Inherited.ABSENT))
         .run(
+            context -> {
+              assertThat(context.getBean("second", HikariDataSource.class).getPassword())
+                  .isEqualTo("own");
+              assertThat(context.getBeansOfType(DataSourceProperties.class).values())
+                  .extracting(DataSourceProperties::getPassword)
+                  .containsNull()
+                  .isSubsetOf(null, "own");
+            });
+  }
+
+  @Test
+  void leavesAnUnreadableLoginUnsetInPropertiesThatAreBoundAfterThePools() {
+    runner
+        .withUserConfiguration(OwnPrimary.class, Passwordless.class)
+        .withInitializer(
+            Inherited.properties(
+                "spring.datasource.username=" + Inherited.ABSENT,
+                "spring.datasource.password=" + Inherited.ABSENT))
+        .run(
             context ->
-                assertThat(context.getBean("second", HikariDataSource.class).getPassword())
-                    .isEqualTo("own"));
+                assertThat(context.getBean(DataSourceProperties.class))
+                    .extracting(
+                        DataSourceProperties::getUsername, DataSourceProperties::getPassword)
+                    .containsOnlyNulls());
+  }
+
+  @Test
+  void refusesALazyPoolWithAnUnreadablePasswordWhenItIsCreated() {
+    runner
+        .withUserConfiguration(Late.class)
+        .withInitializer(Inherited.properties("spring.datasource.password=" + Inherited.ABSENT))
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertThatException()
+                  .isThrownBy(() -> context.getBean("second"))
+                  .havingRootCause()
+                  .withMessageContaining("'second' has no rotating secret");
+            });
   }
 
   @ParameterizedTest
@@ -131,7 +170,14 @@ class SecondPoolTests {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {FromComponent.class, FromContext.class, Replica.class, OtherUser.class})
+  @ValueSource(
+      classes = {
+        FromComponent.class,
+        FromContext.class,
+        Replica.class,
+        OtherUser.class,
+        InWrapper.class
+      })
   void refusesAPoolWithoutASecretThatGetsAnUnreadablePassword(Class<?> second) {
     ApplicationContextRunner inheriting =
         runner
@@ -375,6 +421,25 @@ class SecondPoolTests {
     @Primary
     TransactionAwareDataSourceProxy wrapper(HikariDataSource inner) {
       return new TransactionAwareDataSourceProxy(inner);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class InWrapper {
+
+    @Bean(defaultCandidate = false)
+    DataSource second(DataSourceProperties properties) {
+      return new LazyConnectionDataSourceProxy(pool(properties));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Late {
+
+    @Bean(defaultCandidate = false)
+    @Lazy
+    HikariDataSource second(DataSourceProperties properties) {
+      return pool(properties);
     }
   }
 
