@@ -64,9 +64,9 @@ class AddToScriptTests {
             run(
                 """
                 chmod +x bin/mvn bin/java
-                mkdir -p clone/proof 'my shop/apps/web'
+                mkdir -p clone 'my shop/apps/web'
                 cp -p "$0/add-to" clone
-                cp -R "$0/proof/release" clone/proof
+                cp -R "$0/distribution" clone
                 echo '<version>1.0.0-SNAPSHOT</version>' >clone/pom.xml
                 echo target >clone/.gitignore
                 echo '<project/>' >'my shop/pom.xml'
@@ -94,7 +94,7 @@ class AddToScriptTests {
         .isEmpty();
     assertThat(
             run(
-                "cmp b/latchkeyw clone/proof/release/lines/latchkeyw; test -x b/latchkeyw || echo no"))
+                "cmp b/latchkeyw clone/distribution/project/latchkeyw; test -x b/latchkeyw || echo no"))
         .isEmpty();
     assertThat(run("ls b/.mvn/latchkey/dev/latchkey/latchkey-command/*").lines())
         .containsExactlyInAnyOrder(file + ".jar", file + ".jar.sha1", file + ".pom");
@@ -184,7 +184,7 @@ class AddToScriptTests {
 
     assertThat(run(ADD)).contains("The launcher is").doesNotContain("Warning", "--chmod");
     assertThat(directory.resolve("my shop/latchkeyw"))
-        .hasSameTextualContentAs(directory.resolve("clone/proof/release/lines/latchkeyw"));
+        .hasSameTextualContentAs(directory.resolve("clone/distribution/project/latchkeyw"));
     assertThat(directory.resolve("my shop/.gitattributes"))
         .hasContent("* text=auto\n/latchkeyw text eol=lf\n");
   }

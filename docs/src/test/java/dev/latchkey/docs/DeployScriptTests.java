@@ -22,12 +22,12 @@ class DeployScriptTests {
             run(
                 """
         set -e
-        mkdir -p bin clone/.ci clone/proof clone/bom used/dev/latchkey/latchkey-core/1.0.0
+        mkdir -p bin clone/.ci clone/bom used/dev/latchkey/latchkey-core/1.0.0
         printf '%s\\n' '#!/bin/sh' 'echo "$@"' 'for each; do [ ! -f "$each" ] || cat "$each"; done' >bin/mvn
         chmod +x bin/mvn
         cd clone
         cp -p "$0/.ci/deploy" .ci
-        cp -R "$0/proof/release" proof
+        cp -R "$0/distribution" .
         echo '<version>1.0.0-SNAPSHOT</version>' | tee pom.xml >bom/pom.xml
         git init -q
         git add .

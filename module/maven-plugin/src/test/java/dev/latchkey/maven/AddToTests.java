@@ -323,12 +323,12 @@ class AddToTests {
   @ValueSource(
       strings = {
         "bom/pom.xml",
-        "proof/release/folder.sh",
-        "proof/release/lines/maven.md",
-        "proof/release/lines/gradle.md",
-        "proof/release/lines/latchkey.gradle",
-        "proof/release/lines/latchkeyw",
-        "proof/release/lines/latchkeyw.gradle"
+        "distribution/scripts/folder.sh",
+        "distribution/project/maven.md",
+        "distribution/project/gradle.md",
+        "distribution/project/latchkey.gradle",
+        "distribution/project/latchkeyw",
+        "distribution/project/latchkeyw.gradle"
       })
   void copiesNoInsecureAddressIntoAProject(String file) {
     assertThat(Path.of("../..", file))
@@ -538,7 +538,7 @@ class AddToTests {
   }
 
   private static String lines(String version) throws IOException {
-    return Files.readString(Path.of("../../proof/release/lines/maven.md"))
+    return Files.readString(Path.of("../../distribution/project/maven.md"))
         .replace("@latchkey@", version);
   }
 

@@ -49,7 +49,7 @@ record Colleague(Path home, List<Path> tools) {
       }
     }
     run("""
-        bash -c '. "$0/proof/release/folder.sh" && fill_folder "$HOME/deployed" %s %s' '%s' &&
+        bash -c '. "$0/distribution/scripts/folder.sh" && fill_folder "$HOME/deployed" %s %s' '%s' &&
         mv %2$s/latchkeyw .
         """
             .formatted(VERSION, folder, CHECKOUT))

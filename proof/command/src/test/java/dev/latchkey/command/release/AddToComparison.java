@@ -61,8 +61,8 @@ class AddToComparison {
     Set<String> before = new TreeSet<>();
     Set<String> after = new TreeSet<>();
     try (URLClassLoader classes = LoadedCommand.unpack(checkout, directory)) {
-      Editor release = new Editor(checkout, classes);
-      Editor newer = new Editor(Path.of("../.."), getClass().getClassLoader());
+      Editor release = new Editor(entries(checkout), classes);
+      Editor newer = new Editor(entries(Path.of("../..")), getClass().getClassLoader());
       for (String build : BUILDS.keySet()) {
         before.addAll(results(build, release, release));
         after.addAll(results(build, release, newer));
@@ -122,10 +122,16 @@ class AddToComparison {
         .formatted(name, path);
   }
 
-  private record Editor(Path checkout, ClassLoader classes) {
+  /** Milestone 15 has the entries within its printed text. */
+  private static Path entries(Path checkout) {
+    Path file = checkout.resolve("distribution/project/maven.md");
+    return Files.exists(file) ? file : checkout.resolve("proof/release/lines/maven.md");
+  }
+
+  private record Editor(Path entries, ClassLoader classes) {
 
     int edit(Path top, String version) throws Exception {
-      String text = Files.readString(checkout.resolve("proof/release/lines/maven.md"));
+      String text = Files.readString(entries);
       Path lines = Files.writeString(top.resolve("lines"), text.replace("@latchkey@", version));
       PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
       String[] arguments = {lines.toString(), top.toString(), top.resolve("web").toString()};

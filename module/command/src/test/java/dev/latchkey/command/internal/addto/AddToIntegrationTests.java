@@ -30,7 +30,7 @@ class AddToIntegrationTests {
                 System.getProperty("command.jar"),
                 main,
                 launcher,
-                "../../proof/release/lines/maven.md",
+                "../../distribution/project/maven.md",
                 directory.toString(),
                 directory.toString())
             .redirectErrorStream(true)

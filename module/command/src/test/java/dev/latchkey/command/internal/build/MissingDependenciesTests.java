@@ -21,7 +21,7 @@ class MissingDependenciesTests {
   void addsNoSecondVersionToTheLinesOfAddTo(String file, String printed, String frame)
       throws IOException {
     String lines =
-        Files.readAllLines(Path.of("../../proof/release/lines", printed)).stream()
+        Files.readAllLines(Path.of("../../distribution/project", printed)).stream()
             .filter(line -> line.startsWith("    "))
             .collect(joining("\n"));
 

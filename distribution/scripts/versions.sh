@@ -31,7 +31,7 @@ build_files() {
 # Usage: name_older_versions BUILD_ROOT BUILD_FILE
 name_older_versions() {
   local wrapper=$1/.mvn/wrapper/maven-wrapper.properties old
-  { build_files "$@" || true; } | LC_ALL=C awk -f "$root/proof/release/java-versions.awk"
+  { build_files "$@" || true; } | LC_ALL=C awk -f "$root/distribution/scripts/java-versions.awk"
   if [[ $2 == pom.xml ]] && old=$(grep -s '^distributionUrl' "$wrapper" | grep -o 'apache-maven-3\.[0-9]\.[0-9]*'); then
     echo "Warning: $wrapper names Maven ${old##*-}, but latchkeyw and Latchkey's plugin need Maven 3.10 or later. Upgrade the wrapper."
   fi

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The small Maven repository that an application commits, for add-to and .ci/release.
-lines=$(dirname "${BASH_SOURCE[0]}")/lines
+lines=$(dirname "${BASH_SOURCE[0]}")/../project
 
 # Usage: build_lines BUILD_FILE VERSION. Prints what to paste into a build file of that name.
 build_lines() {
