@@ -22,15 +22,6 @@ LAYOUTS = [
     ("PREFER_SETTINGS", {"settings", "modules"}),
     ("FAIL_ON_PROJECT_REPOS", {"settings"}),
 ]
-MILESTONE_11 = """
-repositories {
-  exclusiveContent {
-    forRepository { maven { url = uri("$rootDir/gradle/latchkey") } }
-    filter { includeGroup("dev.latchkey") }
-  }
-}
-dependencies { implementation(platform("dev.latchkey:latchkey-bom:%s")) }
-"""
 COMMAND = """package dev.latchkey.command.internal.start;
 public class JavaCheck { public static void main(String[] all) { System.out.println(all[0]); } }
 """
@@ -94,9 +85,8 @@ def main(folder: Path, directory: Path, options: list[str]) -> None:
         write(build / f"settings.{ending}", 'include("web", "domain", "batch")', f"dependencyResolutionManagement {{ {central} }}", apply)
         copy = COPY % ('("jars", Copy)' if ending == "gradle" else '<Copy>("jars")')
         head = ['plugins { id("java") }', public if "modules" in places else "", copy]
-        earlier = MILESTONE_11 % version if places == {"modules"} else ""
         write(build / f"domain/build.{ending}", *head, 'dependencies { implementation("dev.latchkey:latchkey-jpa") }')
-        write(build / f"batch/build.{ending}", *head, 'dependencies { implementation(project(":domain")) }', earlier)
+        write(build / f"batch/build.{ending}", *head, 'dependencies { implementation(project(":domain")) }')
         write(build / f"web/build.{ending}", *head, f"dependencies {{ {starter} }}", apply)
     write(directory / "settings.gradle", *(f'includeBuild("my builds/{each.name}")' for each in builds))
 
