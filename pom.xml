@@ -111,6 +111,7 @@
     <google-iamcredentials.version>2.88.0</google-iamcredentials.version>
     <spring-cloud-vault.version>5.1.1</spring-cloud-vault.version>
     <picocli.version>4.7.7</picocli.version>
+    <domtrip.version>1.9.1</domtrip.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
     <archunit.version>1.5.1</archunit.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
@@ -227,6 +228,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>eu.maveniverse.maven.domtrip</groupId>
+        <artifactId>domtrip-core</artifactId>
+        <version>${domtrip.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

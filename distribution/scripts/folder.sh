@@ -5,7 +5,11 @@ lines=$(dirname "${BASH_SOURCE[0]}")/../project
 # Usage: build_lines BUILD_FILE VERSION. Prints what to paste into a build file of that name.
 build_lines() {
   case $1 in
-    pom.xml) cat "$lines/maven.md" ;;
+    pom.xml)
+      sed '/^@entries@/,$d' "$lines/maven.md"
+      sed -n 's/^ /   /p' "$lines/maven.xml"
+      sed '1,/^@entries@/d' "$lines/maven.md"
+      ;;
     build.gradle) cat "$lines/gradle.md" ;;
     build.gradle.kts) sed -E 's/(build|settings)\.gradle/&.kts/g; s/apply from: (.*)/apply(from = \1)/' "$lines/gradle.md" ;;
   esac | sed "s/@latchkey@/$2/"

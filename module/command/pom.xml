@@ -59,6 +59,10 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
+    <dependency>
+      <groupId>eu.maveniverse.maven.domtrip</groupId>
+      <artifactId>domtrip-core</artifactId>
+    </dependency>
     <!-- for the runnable jar only -->
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -100,6 +100,17 @@ class AddToScriptTests {
         .containsExactlyInAnyOrder(file + ".jar", file + ".jar.sha1", file + ".pom");
   }
 
+  @Test
+  void printsTheEntriesThatItWouldInsert() throws IOException {
+    String entries =
+        Page.of("distribution/project/maven.xml")
+            .text()
+            .replaceFirst("(?s).*<project>\n(.*)</project>.*", "$1")
+            .replace("@latchkey@", version());
+
+    assertThat(run(ADD)).contains("the starter last.\n\n" + entries.indent(2) + "\nIn a module");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"'my shop/apps/web' --apply", "--apply 'my shop/apps/web' -U"})
   void editsThePomsInsteadOfPrintingTheirLines(String arguments) throws IOException {

@@ -40,7 +40,7 @@ class PublicRepositoriesTests {
 
     assertThat(files)
         .map(file -> file.getFileName().toString())
-        .contains("getting-started.md", "maven.md", "MissingDependencies.java");
+        .contains("getting-started.md", "maven.md", "maven.xml", "MissingDependencies.java");
     assertThat(
             files.stream()
                 .flatMap(

@@ -23,7 +23,7 @@ final class Voice {
       Pattern.compile(
           "(?!(?:.*/)?(?:target|\\.git|src/test)/)"
               + "(?:.*/?src/main/.*\\.(?:java|properties|json|sql|ya?ml)|.*\\.(?:md|sh|hcl|ya?ml)"
-              + "|(?:.*/)?pom\\.xml)");
+              + "|(?:.*/)?(?:pom|maven)\\.xml)");
 
   private Voice() {}
 

@@ -194,7 +194,7 @@ class AddToBuildsIntegrationTests {
   }
 
   private String addTo(String module) throws IOException {
-    String text = Files.readString(Path.of("../../distribution/project/maven.md"));
+    String text = Files.readString(Path.of("../../distribution/project/maven.xml"));
     Path lines =
         Files.writeString(home.resolve("lines"), text.replace("@latchkey@", Maven.version()));
     StringWriter printed = new StringWriter();

@@ -46,6 +46,8 @@ class AddToTests {
   private static final String JPA =
       "<dependency><groupId>dev.latchkey</groupId><artifactId>latchkey-jpa</artifactId><version>%s</version></dependency>";
 
+  private static final Charset WINDOWS = Charset.forName("windows-1252");
+
   private static final String FULL =
       """
       <?xml version="1.0" encoding="UTF-8"?>
@@ -127,6 +129,10 @@ class AddToTests {
         saved("CRLF and tabs", FULL.replace("\n", "\r\n").replace("  ", "\t"), UTF_8),
         saved("byte order mark", "\uFEFF" + FULL, UTF_8),
         saved("Latin-1", FULL.replace("UTF-8", "ISO-8859-1"), ISO_8859_1),
+        saved("windows-1252", FULL.replace("UTF-8", "Cp1252").replace("é", "€"), WINDOWS),
+        saved("Latin-1 that claims UTF-8", FULL, ISO_8859_1),
+        saved("DOCTYPE", FULL.replace("?>", "?>\n<!-- license -->\n<!DOCTYPE project>"), UTF_8),
+        saved("spaces in tags", FULL.replace("xmlns=", "xmlns = ").replace("d>\n", "d >\n"), UTF_8),
         saved("UTF-16", "\uFEFF" + FULL.replace("UTF-8", "UTF-16"), UTF_16LE),
         saved("entity of HTML", FULL.replace("é", "&eacute;"), UTF_8),
         saved("one line", FULL.replaceAll("\n *", ""), UTF_8),
@@ -177,6 +183,33 @@ class AddToTests {
             "||~<pluginRepositories>|~~<pluginRepository>|",
             "|~</pluginRepositories>||",
             "|~~</pluginManagement>|~~<plugins>|~~~<plugin>|");
+  }
+
+  @Test
+  void indentsLikeItsNeighborInAFileWithStrayTabs() throws Exception {
+    write("", FULL.replace("        <exclusion>", "\t<exclusion>").replace("  <name>", "\t<name>"));
+
+    apply("", NEW);
+
+    assertThat(read("")).contains("-->\n    <dependency>\n      <groupId>dev.latchkey<");
+  }
+
+  @Test
+  void addsOnlyWholeLinesAndCopiesNoTrailingSpace() throws Exception {
+    String text = FULL.replace("\n\n", "\n\n\n").replace("\n", " \n");
+    write("", text);
+
+    apply("", NEW);
+
+    assertThat(read("").lines().filter(it -> it.endsWith(" ")))
+        .containsExactlyElementsOf(text.lines().toList());
+  }
+
+  @Test
+  void namesTheLineOfAForeignVersion() throws Exception {
+    write("", FULL.replace("<web.version>1</web.version>", "<latchkey.version/>"));
+
+    assertRefused("", "pom.xml:21");
   }
 
   @Test
@@ -325,6 +358,7 @@ class AddToTests {
         "bom/pom.xml",
         "distribution/scripts/folder.sh",
         "distribution/project/maven.md",
+        "distribution/project/maven.xml",
         "distribution/project/gradle.md",
         "distribution/project/latchkey.gradle",
         "distribution/project/latchkeyw",
@@ -538,12 +572,12 @@ class AddToTests {
   }
 
   private static String lines(String version) throws IOException {
-    return Files.readString(Path.of("../../distribution/project/maven.md"))
+    return Files.readString(Path.of("../../distribution/project/maven.xml"))
         .replace("@latchkey@", version);
   }
 
   private static String pasted(String version) throws IOException {
-    return lines(version).replaceAll("(?m)^(?!    ).*\\R", "");
+    return lines(version).replaceAll("(?m)^(?!  ).*\\R", "").indent(2);
   }
 
   private static String pom(String name, String content) {

@@ -124,7 +124,7 @@ class AddToComparison {
 
   /** Milestone 15 has the entries within its printed text. */
   private static Path entries(Path checkout) {
-    Path file = checkout.resolve("distribution/project/maven.md");
+    Path file = checkout.resolve("distribution/project/maven.xml");
     return Files.exists(file) ? file : checkout.resolve("proof/release/lines/maven.md");
   }
 

@@ -102,7 +102,7 @@ class GettingStartedIntegrationTests {
 
   /** Does what the script does after it has built Latchkey. */
   static String addTo(Path home, Path directory) throws IOException {
-    String lines = Files.readString(Path.of("../../distribution/project/maven.md"));
+    String lines = Files.readString(Path.of("../../distribution/project/maven.xml"));
     Path file = home.resolve("lines");
     Files.writeString(file, lines.replace("@latchkey@", "0.1.0-M16-g1a2b3c4d"));
     StringWriter output = new StringWriter();

@@ -26,7 +26,7 @@ public final class AddTo implements Callable<Integer> {
 
   @Mixin private final Console console = new Console();
 
-  @Parameters(index = "0", description = "The text with the lines to add.")
+  @Parameters(index = "0", description = "The XML file with the entries to add.")
   private Path lines = Path.of("");
 
   @Parameters(index = "1", description = "The directory of the top POM.")
@@ -84,7 +84,7 @@ public final class AddTo implements Callable<Integer> {
               + "%nor run this script again for the application's directory:%n%s",
           build.named(), entries.ofApplication(build.lineage(build.named())));
     }
-    boolean isShared = Reactor.first(build.top(), "properties/" + Versions.PROPERTY).isPresent();
+    boolean isShared = build.top().first("properties/" + Versions.PROPERTY).isPresent();
     console.line(
         "%nTo try Latchkey, run `./latchkeyw audit` in the directory of the top POM.%nIn a module that has the BOM, further dependencies of the group dev.latchkey need no version.");
     if (build.all().size() > 1) {

@@ -1,21 +1,16 @@
 package dev.latchkey.command.internal.addto;
 
-import static dev.latchkey.command.internal.build.PomXml.all;
-import static dev.latchkey.command.internal.build.PomXml.at;
-import static dev.latchkey.command.internal.build.PomXml.children;
-import static dev.latchkey.command.internal.build.PomXml.text;
+import static dev.latchkey.command.internal.addto.Pom.text;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.internal.build.PomXml;
-import dev.latchkey.command.internal.file.TextFile;
-import java.io.IOException;
+import eu.maveniverse.domtrip.Document;
+import eu.maveniverse.domtrip.Element;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.w3c.dom.Element;
 
 /**
  * The entries that a Maven build needs for Latchkey.
@@ -39,15 +34,12 @@ record Entries(Element lines) {
           "build",
           "profiles");
 
-  /** Reads the indented XML in the text that the script prints for pasting. */
-  static Entries read(Path printed) throws IOException {
-    TextFile file = TextFile.read(printed, printed.toString());
-    String xml = file.text().lines().filter(line -> line.matches(" {4,}<.*")).collect(joining());
-    return new Entries(PomXml.read(file.withText("<project>" + xml + "</project>")).orElseThrow());
+  static Entries read(Path file) {
+    return new Entries(Document.of(file).root());
   }
 
   String version() {
-    return entry("properties/" + Versions.PROPERTY).getTextContent();
+    return entry("properties/" + Versions.PROPERTY).textContent();
   }
 
   /** Returns the lines that an application needs if it inherits from these POMs. */
@@ -55,8 +47,7 @@ record Entries(Element lines) {
     return (hasBom(parents)
             ? Stream.of(STARTER)
             : Stream.of("dependencyManagement", "dependencies"))
-        .map(this::entry)
-        .map(new Layout("\n    ", "  ")::format)
+        .map(path -> Pom.indented(entry(path), "\n    ", "  ").toXml())
         .collect(joining());
   }
 
@@ -71,7 +62,7 @@ record Entries(Element lines) {
 
   private Stream<Element> find(List<Pom> poms, String path, String ours) {
     return poms.stream()
-        .flatMap(pom -> at(pom.project(), path))
+        .flatMap(pom -> pom.at(path))
         .filter(each -> key(each).equals(key(entry(ours))));
   }
 
@@ -99,7 +90,7 @@ record Entries(Element lines) {
     if (isParent && !base.equals(build.top())) {
       throw notInherited("%s does not inherit from the top POM, %s".formatted(named, build.top()));
     }
-    if (isParent && heirs.size() == 1 && Reactor.first(named, "modules/module").isPresent()) {
+    if (isParent && heirs.size() == 1 && named.first("modules/module").isPresent()) {
       throw notInherited("No module inherits from " + named);
     }
     List<Pom> family = Stream.concat(lineage.stream(), heirs.stream()).toList();
@@ -125,7 +116,7 @@ record Entries(Element lines) {
   /** Maven asks a module's own repositories before those that the module inherits. */
   private void addFolder(Pom pom, boolean always) {
     for (String path : List.of("repositories/repository", "pluginRepositories/pluginRepository")) {
-      if (always || Reactor.first(pom, path).isPresent()) {
+      if (always || pom.first(path).isPresent()) {
         add(pom, path, "the folder .mvn/latchkey to <%s>".formatted(path.replaceFirst("/.*", "")));
       }
     }
@@ -133,10 +124,10 @@ record Entries(Element lines) {
 
   /** Returns these entries with the folder at a path that is relative to a module. */
   private Entries from(String wayToTop) {
-    Element copy = (Element) lines.cloneNode(true);
-    all(copy.getElementsByTagName("url"))
+    Element copy = lines.copy();
+    copy.select("//url")
         .forEach(
-            url -> url.setTextContent("file:///${project.basedir}/" + wayToTop + "/.mvn/latchkey"));
+            url -> url.textContent("file:///${project.basedir}/" + wayToTop + "/.mvn/latchkey"));
     return new Entries(copy);
   }
 
@@ -152,10 +143,10 @@ record Entries(Element lines) {
     Element ours = lines;
     Element theirs = pom.project();
     for (String name : path.split("/", -1)) {
-      ours = children(ours, name).findFirst().orElseThrow();
+      ours = ours.childElement(name).orElseThrow();
       String key = key(ours);
       Optional<Element> existing = // a section has no key, but a property can be named 'id'
-          children(theirs, name).filter(it -> key.isEmpty() || key(it).equals(key)).findFirst();
+          theirs.childElements(name).filter(it -> key.isEmpty() || key(it).equals(key)).findFirst();
       if (existing.isEmpty()) {
         pom.insert(ours, theirs, previous(name, theirs, path.equals(STARTER)));
         pom.describe("added " + description);
@@ -171,10 +162,9 @@ record Entries(Element lines) {
    * and its exclusions.
    */
   private static @Nullable Element previous(String name, Element parent, boolean isStarter) {
-    Stream<Element> before = all(parent.getChildNodes());
-    if (parent.getTagName().equals("project")) {
-      before =
-          before.takeWhile(each -> SECTIONS.indexOf(each.getTagName()) < SECTIONS.indexOf(name));
+    Stream<Element> before = parent.childElements();
+    if (parent.name().equals("project")) {
+      before = before.takeWhile(each -> SECTIONS.indexOf(each.name()) < SECTIONS.indexOf(name));
     } else if (!isStarter && !name.equals("plugins")) {
       return null;
     }
@@ -191,6 +181,6 @@ record Entries(Element lines) {
   }
 
   private Element entry(String path) {
-    return at(lines, path).findFirst().orElseThrow();
+    return lines.selectFirst(path).orElseThrow();
   }
 }

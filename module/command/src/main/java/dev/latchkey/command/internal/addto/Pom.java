@@ -1,53 +1,65 @@
 package dev.latchkey.command.internal.addto;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.build.PomXml;
 import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.command.internal.file.Lines;
 import dev.latchkey.command.internal.file.TextFile;
+import eu.maveniverse.domtrip.Comment;
+import eu.maveniverse.domtrip.Document;
+import eu.maveniverse.domtrip.Editor;
+import eu.maveniverse.domtrip.Element;
+import eu.maveniverse.domtrip.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.w3c.dom.Element;
 
-/** A POM in memory, whose text and elements are edited together. */
+/** A POM in memory, whose edits leave the rest of its text as it is. */
 final class Pom {
-
-  /** A comment at the end of a line belongs to that line. */
-  private static final Pattern REST_OF_LINE =
-      Pattern.compile(
-          "(?:[ \\t]|(?><!--.*?-->))*+(?=(?<break>\\r\\n?+|\\n)(?<blank>[ \\t]*[\\r\\n])?)");
 
   private final Path path;
   private final TextFile file;
   private final Element project;
+  private final String original;
   private final List<String> changes = new ArrayList<>();
-  private String text;
 
-  private Pom(Path path, TextFile file, Element project) {
+  private Pom(Path path, TextFile file) {
     this.path = path;
     this.file = file;
-    this.project = project;
-    this.text = file.text();
+    this.project = Document.of(file.text()).root();
+    this.original = project.toXml().strip();
   }
 
   /** Reads the file that a path leads to, so that a symbolic link remains a link. */
   static Pom read(Path path) throws IOException {
     TextFile file = PomXml.open(path.toRealPath(), path.toString());
-    return PomXml.read(file)
-        .filter(root -> root.getTagName().equals("project"))
-        .map(root -> new Pom(path, file, root))
-        .orElseThrow(
-            () ->
-                new LatchkeyException(
-                    "%s cannot be read as a POM".formatted(file),
-                    "To find the cause, run `mvn validate`. Correct the file, and run this script again."));
+    if (PomXml.read(file).filter(root -> root.getTagName().equals("project")).isEmpty()) {
+      throw new LatchkeyException(
+          "%s cannot be read as a POM".formatted(file),
+          "To find the cause, run `mvn validate`. Correct the file, and run this script again.");
+    }
+    if (!file.isExact()) { // Maven accepts bytes of another encoding, and this one keeps them all
+      file = TextFile.of(file.path(), file.name(), FileLimit.read(file.path()), ISO_8859_1);
+    }
+    return new Pom(path, file);
+  }
+
+  static Optional<String> text(Element parent, String path) {
+    return parent.selectFirst(path).map(Element::textContentTrimmed);
+  }
+
+  /** Copies an entry. The margin is the line break and the indentation before the copy. */
+  static Element indented(Element entry, String margin, String step) {
+    Element copy = Element.text(entry.name(), entry.textContent()).precedingWhitespace(margin);
+    entry.childElements().forEach(child -> copy.addChild(indented(child, margin + step, step)));
+    return copy.innerPrecedingWhitespace(entry.hasChildElements() ? margin : "");
   }
 
   Path path() {
@@ -58,46 +70,78 @@ final class Pom {
     return project;
   }
 
-  /** Returns all elements in the order of the file. */
-  Stream<Element> elements() {
-    return Stream.concat(Stream.of(project), PomXml.all(project.getElementsByTagName("*")));
+  /** Returns the elements at a path such as {@code build/plugins/plugin}. */
+  Stream<Element> at(String path) {
+    return project.select(path).stream();
   }
 
+  Optional<String> first(String path) {
+    return text(project, path);
+  }
+
+  /** Returns all elements in the order of the file. */
+  Stream<Element> elements() {
+    return Stream.concat(Stream.of(project), project.descendants());
+  }
+
+  /** DOMTrip reports no positions, so a character that XML forbids marks the element. */
   String locationOf(Element element) {
-    return file + ":" + new Lines(text).at(tag(element).start());
+    String tag = element.originalOpenTag();
+    element.originalOpenTag("\0");
+    String marked = edited();
+    element.originalOpenTag(tag);
+    return file + ":" + new Lines(marked).at(marked.indexOf('\0'));
   }
 
   /**
-   * Inserts a copy of an element.
+   * Inserts a copy of an entry, indented like its neighbor. DOMTrip's editor would take the
+   * smallest indentation in the file.
    *
    * @param previous the child that the copy follows, or null to make the copy the first child
    */
-  void insert(Element element, Element parent, @Nullable Element previous) {
-    Tag tag = tag(parent);
-    if (tag.content() == tag.end()) {
-      replace(tag.end() - "/>".length(), tag.end(), "></%s>".formatted(parent.getTagName()));
+  void insert(Element entry, Element parent, @Nullable Element previous) {
+    if (!parent.textContent().isBlank()) {
+      throw notUnderstood();
     }
-    int position = previous == null ? tag(parent).content() : tag(previous).end();
-    Layout layout = layoutIn(parent, previous);
-    String lines = layout.format(element);
-    Matcher rest = REST_OF_LINE.matcher(text).region(position, text.length());
-    if (rest.lookingAt()) {
-      position = rest.end();
-      lines = (previous == null || rest.group("blank") == null ? "" : rest.group("break")) + lines;
-    } else if (!layout.margin().isEmpty() && text.startsWith("</", position)) {
-      lines += margin(parent);
+    String step = project.childElements().findFirst().map(Pom::margin).orElse("");
+    step = step.replaceAll("[\\r\\n]", "");
+    Optional<Element> neighbor =
+        Optional.ofNullable(previous).or(() -> parent.childElements().findFirst());
+    String margin = neighbor.map(Pom::margin).orElse(margin(parent) + step);
+    if (neighbor.isEmpty() && parent.innerPrecedingWhitespace().isEmpty()) {
+      parent.innerPrecedingWhitespace(margin(parent));
     }
-    replace(position, position, lines);
-    parent.insertBefore(
-        project.getOwnerDocument().importNode(element, true),
-        previous == null ? parent.getFirstChild() : previous.getNextSibling());
+    if (parent.selfClosing()) {
+      parent.originalOpenTag("");
+    }
+    int index = previous == null ? 0 : previous.siblingIndex() + 1;
+    while (index < parent.childCount()
+        && parent.child(index) instanceof Comment comment
+        && margin(comment).isEmpty()) {
+      index++; // a comment at the end of a line belongs to that line
+    }
+    insertAt(index, parent, indented(entry, margin, margin.isEmpty() ? "" : step));
+  }
+
+  /** Adds only whole lines. If a blank line precedes them, one follows them too. */
+  private static void insertAt(int index, Element parent, Element copy) {
+    Node next = index < parent.childCount() ? parent.child(index) : null;
+    String gap = next == null ? parent.innerPrecedingWhitespace() : next.precedingWhitespace();
+    String before = beforeLastBreak(gap);
+    String after = gap.substring(before.length());
+    if (before.contains("\n")) {
+      after = after.replaceAll("[ \\t]", "") + after;
+    }
+    if (next == null) {
+      parent.innerPrecedingWhitespace(after);
+    } else {
+      next.precedingWhitespace(after);
+    }
+    parent.insertChild(index, copy.precedingWhitespace(before + copy.precedingWhitespace()));
   }
 
   void setText(Element element, String value) {
-    Tag tag = tag(element);
-    String content = text.substring(tag.content(), tag.end());
-    replace(tag.content(), tag.end(), content.replace(element.getTextContent().strip(), value));
-    element.setTextContent(value);
+    new Editor().setTextContent(element, value);
   }
 
   /** Notes an edit for the user. */
@@ -108,52 +152,33 @@ final class Pom {
   /**
    * Returns the edited file, or empty if nothing was edited.
    *
-   * @throws LatchkeyException if the edited text does not mean what was intended
+   * @throws LatchkeyException if DOMTrip does not reproduce the file, or the result is not XML
    */
   Optional<ChangedFile> changed() {
-    if (text.equals(file.text())) {
+    if (changes.isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> actual = PomXml.read(file.withText(text)).map(Layout.NONE::format);
-    if (!actual.equals(Optional.of(Layout.NONE.format(project)))) {
+    String text = edited();
+    if (!file.text().contains(original) || PomXml.read(file.withText(text)).isEmpty()) {
       throw notUnderstood();
     }
     return Optional.of(new ChangedFile(file, text, changes));
   }
 
-  /** Follows a neighbor of the new element, or else the parent's own indentation. */
-  private Layout layoutIn(Element parent, @Nullable Element previous) {
-    String step = firstChild(project).map(it -> margin(it).replaceAll("[\\r\\n]", "")).orElse("");
-    return Optional.ofNullable(previous)
-        .or(() -> firstChild(parent))
-        .map(neighbor -> new Layout(margin(neighbor), step))
-        .orElseGet(() -> new Layout(margin(parent), step).ofChildren());
+  /** DOMTrip would reorder what precedes the root, and rewrite the tags around an edit. */
+  private String edited() {
+    project.clearModified();
+    return file.text().replace(original, project.toXml().strip());
   }
 
-  private static Optional<Element> firstChild(Element parent) {
-    return PomXml.all(parent.getChildNodes()).findFirst();
+  /** Returns the line break and indentation before a node, or nothing within a line. */
+  private static String margin(Node node) {
+    String space = node.precedingWhitespace();
+    return space.substring(beforeLastBreak(space).length());
   }
 
-  /** Returns the line break and indentation before an element, or nothing within a line. */
-  private String margin(Element element) {
-    int start = tag(element).start();
-    Lines lines = new Lines(text);
-    int line = lines.at(start);
-    String margin = line == 1 ? "" : text.substring(lines.end(line - 1), start);
-    return margin.isBlank() ? margin : "";
-  }
-
-  private Tag tag(Element element) {
-    List<Element> elements = elements().toList();
-    List<Tag> tags = Tag.in(text);
-    if (tags.size() != elements.size()) {
-      throw notUnderstood();
-    }
-    return tags.get(elements.indexOf(element));
-  }
-
-  private void replace(int start, int end, String replacement) {
-    text = text.substring(0, start) + replacement + text.substring(end);
+  private static String beforeLastBreak(String space) {
+    return space.replaceFirst("\\R[ \\t]*\\z", "");
   }
 
   private LatchkeyException notUnderstood() {

@@ -1,10 +1,9 @@
 package dev.latchkey.command.internal.addto;
 
-import static dev.latchkey.command.internal.build.PomXml.at;
-import static dev.latchkey.command.internal.build.PomXml.text;
+import static dev.latchkey.command.internal.addto.Pom.text;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.internal.build.PomXml;
+import eu.maveniverse.domtrip.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.w3c.dom.Element;
 
 /**
  * The POMs of a Maven build: the top POM, its modules, and their parents in its directory.
@@ -39,7 +37,7 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
         read(module, top, poms);
       }
       Path parent = parentFile(pom);
-      Optional<Element> name = PomXml.children(pom.project(), "parent").findFirst();
+      Optional<Element> name = pom.at("parent").findFirst();
       if (name.isPresent()
           && !file.equals(pomAt(top))
           && parent.startsWith(pomAt(top).getParent())
@@ -65,14 +63,14 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
 
   private static List<Path> modules(Pom pom) {
     return Stream.of("modules/module", "profiles/profile/modules/module")
-        .flatMap(path -> at(pom.project(), path))
-        .map(each -> pomAt(pom, each.getTextContent().strip()))
+        .flatMap(pom::at)
+        .map(each -> pomAt(pom, each.textContentTrimmed()))
         .filter(Files::isRegularFile)
         .toList();
   }
 
   private static Path parentFile(Pom pom) {
-    return pomAt(pom, first(pom, "parent/relativePath").orElse(".."));
+    return pomAt(pom, pom.first("parent/relativePath").orElse(".."));
   }
 
   private static Path pomAt(Pom origin, String relative) {
@@ -101,14 +99,16 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
   }
 
   static boolean isParent(Pom pom) {
-    return first(pom, "packaging").orElse("").equals("pom");
+    return pom.first("packaging").orElse("").equals("pom");
   }
 
   /** Returns a POM and then its parents, as far as they belong to this build. */
   List<Pom> lineage(Pom pom) {
     List<Pom> lineage = new ArrayList<>(List.of(pom));
     for (int i = 0; i < lineage.size(); i++) {
-      PomXml.children(lineage.get(i).project(), "parent")
+      lineage
+          .get(i)
+          .at("parent")
           .flatMap(parent -> all.stream().filter(each -> isNamedBy(parent, each)))
           .filter(each -> !lineage.contains(each))
           .findFirst()
@@ -119,18 +119,13 @@ record Reactor(Pom top, Pom named, List<Pom> all) {
 
   /** With another version, Maven takes the parent from a repository. */
   private static boolean isNamedBy(Element parent, Pom pom) {
-    return text(parent, "artifactId").equals(first(pom, "artifactId"))
+    return text(parent, "artifactId").equals(pom.first("artifactId"))
         && Stream.of("groupId", "version")
             .allMatch(
                 name -> {
                   String wanted = text(parent, name).orElse("");
-                  String actual =
-                      first(pom, name).or(() -> first(pom, "parent/" + name)).orElse("");
+                  String actual = pom.first(name).or(() -> pom.first("parent/" + name)).orElse("");
                   return wanted.equals(actual) || (wanted + actual).matches(".*[$\\[(].*");
                 });
-  }
-
-  static Optional<String> first(Pom pom, String path) {
-    return at(pom.project(), path).map(each -> each.getTextContent().strip()).findFirst();
   }
 }

@@ -1,18 +1,15 @@
 package dev.latchkey.command.internal.addto;
 
-import static dev.latchkey.command.internal.build.PomXml.at;
-import static dev.latchkey.command.internal.build.PomXml.children;
-import static dev.latchkey.command.internal.build.PomXml.text;
+import static dev.latchkey.command.internal.addto.Pom.text;
 
 import dev.latchkey.LatchkeyException;
+import eu.maveniverse.domtrip.Element;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
 
 /** Gives a build the version that is in its folder, unless Latchkey comes from elsewhere. */
 final class Versions {
@@ -29,7 +26,7 @@ final class Versions {
 
   static boolean usesFolder(Reactor build) {
     return build.all().stream()
-        .flatMap(pom -> at(pom.project(), "repositories/repository"))
+        .flatMap(pom -> pom.at("repositories/repository"))
         .anyMatch(Versions::isFolder);
   }
 
@@ -53,11 +50,14 @@ final class Versions {
   static void update(Reactor build, String version) {
     Set<String> ofFolder =
         build.all().stream()
-            .flatMap(pom -> at(pom.project(), "properties/" + PROPERTY))
-            .map(Versions::value)
+            .flatMap(pom -> pom.at("properties/" + PROPERTY))
+            .map(Element::textContentTrimmed)
             .collect(Collectors.toSet());
     List<String> references =
-        build.all().stream().flatMap(Versions::ofArtifacts).map(Versions::value).toList();
+        build.all().stream()
+            .flatMap(Versions::ofArtifacts)
+            .map(Element::textContentTrimmed)
+            .toList();
     for (Pom pom : build.all()) {
       Stream<Element> properties =
           pom.elements()
@@ -65,9 +65,9 @@ final class Versions {
                   each ->
                       isOurProperty(each)
                           || (isIn(each, "properties")
-                              && references.contains("${" + each.getTagName() + "}")));
+                              && references.contains("${" + each.name() + "}")));
       for (Element each : Stream.concat(properties, ofArtifacts(pom)).toList()) {
-        String old = value(each);
+        String old = each.textContentTrimmed();
         if (old.equals(version) || old.startsWith("${")) {
           continue;
         }
@@ -88,7 +88,9 @@ final class Versions {
   }
 
   private static Stream<Element> ofArtifacts(Pom pom) {
-    return pom.elements().filter(Versions::isArtifact).flatMap(each -> children(each, "version"));
+    return pom.elements()
+        .filter(Versions::isArtifact)
+        .flatMap(each -> each.childElements("version"));
   }
 
   private static boolean isArtifact(Element element) {
@@ -102,15 +104,11 @@ final class Versions {
   }
 
   private static boolean isOurProperty(Element element) {
-    return element.getTagName().equals(PROPERTY) && isIn(element, "properties");
+    return element.name().equals(PROPERTY) && isIn(element, "properties");
   }
 
   private static boolean isIn(Element element, String ancestor) {
-    return Stream.iterate(element.getParentNode(), Objects::nonNull, Node::getParentNode)
-        .anyMatch(each -> each.getNodeName().equals(ancestor));
-  }
-
-  private static String value(Element element) {
-    return element.getTextContent().strip();
+    return Stream.iterate(element.parentElement(), Objects::nonNull, Element::parentElement)
+        .anyMatch(each -> each.name().equals(ancestor));
   }
 }

@@ -30,22 +30,22 @@ public final class PomXml {
 
   private PomXml() {}
 
-  public static Optional<String> text(Element parent, String name) {
+  static Optional<String> text(Element parent, String name) {
     return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
   }
 
-  public static Stream<Element> children(Element parent, String name) {
+  static Stream<Element> children(Element parent, String name) {
     return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
   }
 
   /** The elements at a path such as {@code build/plugins/plugin}. */
-  public static Stream<Element> at(Element parent, String path) {
+  static Stream<Element> at(Element parent, String path) {
     String[] names = path.split("/", 2);
     return children(parent, names[0])
         .flatMap(each -> names.length == 1 ? Stream.of(each) : at(each, names[1]));
   }
 
-  public static Stream<Element> all(NodeList nodes) {
+  static Stream<Element> all(NodeList nodes) {
     return IntStream.range(0, nodes.getLength())
         .mapToObj(nodes::item)
         .filter(Element.class::isInstance)

@@ -30,7 +30,7 @@ class AddToIntegrationTests {
                 System.getProperty("command.jar"),
                 main,
                 launcher,
-                "../../distribution/project/maven.md",
+                "../../distribution/project/maven.xml",
                 directory.toString(),
                 directory.toString())
             .redirectErrorStream(true)

@@ -17,12 +17,12 @@ class MissingDependenciesTests {
   @TempDir private Path project;
 
   @ParameterizedTest
-  @CsvSource({"pom.xml, maven.md, <project>%s</project>", "build.gradle, gradle.md, %s"})
+  @CsvSource({"pom.xml, maven.xml, <project>%s</project>", "build.gradle, gradle.md, %s"})
   void addsNoSecondVersionToTheLinesOfAddTo(String file, String printed, String frame)
       throws IOException {
     String lines =
         Files.readAllLines(Path.of("../../distribution/project", printed)).stream()
-            .filter(line -> line.startsWith("    "))
+            .filter(line -> line.startsWith("  "))
             .collect(joining("\n"));
 
     assertThat(advice(file, frame.replace("%s", lines), "1.2.3"))

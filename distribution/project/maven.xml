@@ -1,0 +1,44 @@
+<!-- The entries that add-to inserts into a POM. It also prints the indented lines, as a part of maven.md. -->
+<project>
+  <properties>
+    <latchkey.version>@latchkey@</latchkey.version>
+  </properties>
+  <repositories>
+    <repository>
+      <id>latchkey</id>
+      <url>file:///${maven.multiModuleProjectDirectory}/.mvn/latchkey</url>
+    </repository>
+  </repositories>
+  <pluginRepositories>
+    <pluginRepository>
+      <id>latchkey</id>
+      <url>file:///${maven.multiModuleProjectDirectory}/.mvn/latchkey</url>
+    </pluginRepository>
+  </pluginRepositories>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-bom</artifactId>
+        <version>${latchkey.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+  <dependencies>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-spring-boot-starter</artifactId>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-maven-plugin</artifactId>
+        <version>${latchkey.version}</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>
