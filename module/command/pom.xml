@@ -63,6 +63,11 @@
       <groupId>eu.maveniverse.maven.domtrip</groupId>
       <artifactId>domtrip-core</artifactId>
     </dependency>
+    <dependency>
+      <!-- Otherwise, the launcher and the plugin get Tink's older version, for which Java warns of sun.misc.Unsafe. -->
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
     <!-- for the runnable jar only -->
     <dependency>
       <groupId>dev.latchkey</groupId>

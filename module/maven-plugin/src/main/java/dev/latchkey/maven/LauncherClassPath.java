@@ -61,7 +61,8 @@ final class LauncherClassPath extends AbstractMavenLifecycleParticipant {
       return;
     }
     MavenProject project = session.getTopLevelProject();
-    project.getBuild().getPlugins().clear(); // the phase that the script names must run nothing
+    // The phase that the script names must run nothing, also if maven.config selects modules.
+    session.getProjects().forEach(each -> each.getBuild().getPlugins().clear());
     // The root of a request keeps its optional dependencies, which complete the command's archive.
     Artifact command =
         new DefaultArtifact(

@@ -51,6 +51,15 @@ class LauncherIntegrationTests {
       """
           .formatted(VERSION);
 
+  private static final String MODULE =
+      """
+      <project>
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>org.example</groupId><artifactId>%s</artifactId><version>1</version>
+        %s
+      </project>
+      """;
+
   @TempDir private Path home;
 
   @Test
@@ -64,6 +73,25 @@ class LauncherIntegrationTests {
     }
 
     assertIsTheCommand(colleague, ".mvn/latchkey", "target");
+  }
+
+  @Test
+  void startsInAFreshCloneWhoseTopPomImportsOneOfItsModules() throws IOException {
+    Colleague colleague = withMaven();
+    String names = "<groupId>org.example</groupId><artifactId>%s</artifactId><version>1</version>";
+    String bom = names.formatted("bom") + "<type>pom</type><scope>import</scope>";
+    colleague.write(
+        "pom.xml",
+        POM.replace("</modules>", "<module>bom</module></modules>")
+            .replace("</dependencies>", "<dependency>" + bom + "</dependency></dependencies>"));
+    colleague.write("bom/pom.xml", MODULE.formatted("bom", "<packaging>pom</packaging>"));
+    // This selects a module too, which must not run the plugin that it inherits.
+    colleague.write(".mvn/maven.config", "--also-make-dependents");
+    colleague.write(
+        "web/pom.xml", MODULE.formatted("web", "<parent>" + names.formatted("shop") + "</parent>"));
+
+    assertThat(colleague.run("./latchkeyw -V").ofSuccess().output())
+        .startsWith("latchkey " + VERSION);
   }
 
   @Test
@@ -85,7 +113,21 @@ class LauncherIntegrationTests {
         org.gradle.jvmargs=-XX:TieredStopAtLevel=1
         """);
 
+    Path pom =
+        colleague
+            .project()
+            .resolve(
+                "gradle/latchkey/dev/latchkey/latchkey-command/%1$s/latchkey-command-%1$s.pom"
+                    .formatted(VERSION));
+    String further =
+        "<dependency><groupId>dev.latchkey</groupId><artifactId>latchkey-hikari</artifactId><optional>true</optional></dependency>";
+    Files.writeString(pom, Files.readString(pom).replaceFirst("<dependencies>", "$0" + further));
+
     assertIsTheCommand(colleague, "gradle/latchkey", "build");
+    assertThat(colleague.project().resolve("build/latchkeyw/class-path"))
+        .as("a module that only the command's POM names")
+        .content()
+        .contains("latchkey-hikari");
 
     colleague.write("settings.gradle", "include 'web'\n" + apply);
     colleague.write("web/build.gradle", web + apply);
@@ -212,14 +254,19 @@ class LauncherIntegrationTests {
         .contains(script.formatted("keygen"))
         .doesNotContain("latchkey secret");
 
-    colleague
-        .type(
-            "cd web && ../latchkeyw init --profiles prod --no-server", "(yes, no, unknown) ", "no")
-        .ofSuccess();
+    Result init =
+        colleague.type(
+            "cd web && ../latchkeyw init --profiles prod --no-server", "(yes, no, unknown) ", "no");
+    assertThat(put.output() + init.ofSuccess().output()).doesNotContain("sun.misc.Unsafe");
 
     List<String> jars =
         Files.readAllLines(colleague.project().resolve(output + "/latchkeyw/class-path"));
-    assertThat(jars.stream().map(LauncherIntegrationTests::artifact)).containsAll(ofTheArchive());
+    assertThat(jars.stream().map(LauncherIntegrationTests::artifact))
+        .containsAll(ofTheArchive().stream().map(LauncherIntegrationTests::artifact).toList());
+    assertThat(jars.stream().map(it -> it.replaceFirst(".*/", "BOOT-INF/lib/")))
+        .as("an older Protobuf makes Java warn of sun.misc.Unsafe")
+        .filteredOn(it -> artifact(it).equals("protobuf-java"))
+        .isSubsetOf(ofTheArchive());
     assertThat(jars)
         .filteredOn(it -> artifact(it).startsWith("latchkey-"))
         .allMatch(it -> it.contains("my shop/" + folder + "/dev/latchkey/"));
@@ -229,7 +276,7 @@ class LauncherIntegrationTests {
     Colleague colleague = new Colleague(home, List.of());
     colleague.addTo(".mvn/latchkey");
     colleague.write("pom.xml", POM);
-    colleague.write("web/pom.xml", "<project><artifactId>web</artifactId></project>");
+    colleague.write("web/pom.xml", MODULE.formatted("web", ""));
     colleague.write("web/src/main/resources/application.properties", CONFIGURATION);
     colleague.write(
         "../.m2/settings.xml",
@@ -241,11 +288,7 @@ class LauncherIntegrationTests {
   private static List<String> ofTheArchive() throws IOException {
     Path jar = CHECKOUT.resolve("module/command/target/latchkey-command-" + VERSION + "-exec.jar");
     try (ZipFile archive = new ZipFile(jar.toFile())) {
-      return archive.stream()
-          .map(ZipEntry::getName)
-          .filter(it -> it.endsWith(".jar"))
-          .map(LauncherIntegrationTests::artifact)
-          .toList();
+      return archive.stream().map(ZipEntry::getName).filter(it -> it.endsWith(".jar")).toList();
     }
   }
 
