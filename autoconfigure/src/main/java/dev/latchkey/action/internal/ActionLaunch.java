@@ -126,6 +126,7 @@ final class ActionLaunch {
   /** Destroys the beans as a failed startup does: a listener of a close would expect a start. */
   void prepare(ConfigurableApplicationContext context) {
     application.setRegisterShutdownHook(false);
+    process.quietLog(context.getEnvironment(), application.getClassLoader());
     if (drill != null) {
       drill.prepare(context);
     }

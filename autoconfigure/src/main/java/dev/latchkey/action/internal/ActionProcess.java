@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.Environment;
 
 /**
  * The process of an action: keeps standard output for the result, and cleans up, reports and exits
@@ -35,6 +36,7 @@ final class ActionProcess {
   private final boolean printsJson;
 
   private volatile boolean ended;
+  private Runnable restoreLog = () -> {};
 
   ActionProcess(Jvm jvm, boolean printsJson) {
     this.jvm = jvm;
@@ -55,6 +57,10 @@ final class ActionProcess {
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setOut(System.err);
     jvm.onShutdown().accept(() -> end(Report.interrupted(arguments)));
+  }
+
+  void quietLog(Environment environment, ClassLoader classes) {
+    restoreLog = QuietLog.begin(environment, classes);
   }
 
   /** Adds a task that runs before those that were added earlier. */
@@ -79,6 +85,7 @@ final class ActionProcess {
     ended = true;
     System.clearProperty(MARK);
     System.setOut(original);
+    restoreLog.run();
   }
 
   /** Prints the report last, so that a person does not have to search the log for it. */

@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
@@ -109,7 +108,7 @@ final class UntouchedSchema implements BeanPostProcessor {
     TABLES.forEach(this::limitToMemory);
     if (context.getEnvironment().getProperty(MONGO_INDEXES, Boolean.class, false)) {
       override(MONGO_INDEXES, "false");
-      skip("the creation of MongoDB's indexes");
+      skipped.add("the creation of MongoDB's indexes");
     }
   }
 
@@ -222,15 +221,8 @@ final class UntouchedSchema implements BeanPostProcessor {
     if (mayMigrate || (database instanceof DataSource source && isInMemory(source))) {
       return false;
     }
-    skip(tool);
+    skipped.add(tool);
     return true;
-  }
-
-  private void skip(String tool) {
-    if (skipped.add(tool)) {
-      LoggerFactory.getLogger(UntouchedSchema.class)
-          .info("This action leaves the database's schema alone, and skips {}", tool);
-    }
   }
 
   /** Connects only if the data source does not expose its URL. The login may be invented. */

@@ -49,7 +49,8 @@ final class LiquibaseActionIntegrationTests {
     assertThat(tables(database)).contains("ORDERS").doesNotContain("DATABASECHANGELOG");
 
     List<String> inMemory = settings.stream().map(it -> it.replace(url, "jdbc:h2:mem:a")).toList();
-    ActionJvm action = act(directory, inMemory, "--latchkey.action=status");
+    ActionJvm action =
+        act(directory, inMemory, "--latchkey.action=status", "--logging.level.root=info");
 
     assertThat(action.exitsWith(0) + action.log())
         .contains("Running Changeset")

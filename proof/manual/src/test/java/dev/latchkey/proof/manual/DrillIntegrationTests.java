@@ -139,7 +139,7 @@ class DrillIntegrationTests {
       List<Object> before = state();
       int logged = log.getAll().length();
 
-      assertThat(drill(file).exitingWith(0))
+      assertThat(drill(file, "--logging.level.root=info").exitingWith(0))
           .startsWith("The drill has passed")
           .contains(
               file.contents().sha256(),

@@ -80,7 +80,9 @@ class DrillVariablesIntegrationTests {
   void takesTheAddressOnlyFromAnOptionAndOtherwiseDoesNotConnect(CapturedOutput log) {
     int logged = log.getAll().length();
 
-    assertThat(drill(Map.of("SPRING_DATASOURCE_URL", shop.url)).exitingWith(2))
+    assertThat(
+            drill(Map.of("SPRING_DATASOURCE_URL", shop.url), "--logging.level.root=info")
+                .exitingWith(2))
         .contains("variable SPRING_DATASOURCE_URL", "add --spring.datasource.url=COPY.");
     assertThat(log.getAll().substring(logged)).doesNotContain("HikariPool", "flyway");
     assertThat(List.of(shop.url, copy)).noneMatch(this::isMigrated);
