@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import static dev.latchkey.actuate.internal.text.InvalidRequestException.require;
+import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.CertificateDescriptor;
@@ -32,6 +33,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemLog;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.SignatureKeys;
@@ -423,8 +425,12 @@ final class Action {
     StatusText layout = statusText();
     List<Problem> open = openProblems();
     Long destroyed = arguments.is(KeyAction.DESTROY) ? arguments.requested().key() : null;
+    List<String> checks = endOfUse(name);
+    String lines = message + checks.stream().map("\n"::concat).collect(joining());
+    Performed shown = new Performed(performed.action(), keyset, performed.risk(), lines);
     Report report =
-        new Report(code, layout.of(name, now, destroyed, open), now)
+        new Report(code, layout.of(name, shown, destroyed, open), now)
+            .listingNotes(checks)
             .listingNotes(layout.notes())
             .listingProblems(open);
     return arguments.is(KeyAction.COMPROMISE)
@@ -432,6 +438,24 @@ final class Action {
             .map(report::withNote)
             .orElse(report)
         : report;
+  }
+
+  /** What was checked before a key became unusable, what was not, and how to undo that. */
+  private List<String> endOfUse(String name) {
+    if (!arguments.is(KeyAction.DISABLE) && !arguments.is(KeyAction.SCHEDULE_DESTROY)) {
+      return List.of();
+    }
+    RequestedAction request = arguments.requested();
+    Long key = Objects.requireNonNull(request.key());
+    Request undo =
+        arguments.is(KeyAction.DISABLE) ? Request.enable(key) : Request.cancelDestroy(key);
+    List<String> lines =
+        List.of(
+            "Checked: no row that Latchkey counts needs the key.",
+            "Not checked: whether running instances, tokens, backups or other data still need the key.",
+            "If anything fails without the key, undo this step: " + commands.request(name, undo));
+    boolean isChecked = !request.force() && owners().anyMatch(it -> it.data().isCounted());
+    return isChecked ? lines : lines.subList(1, lines.size());
   }
 
   private Report unknown(String name) {

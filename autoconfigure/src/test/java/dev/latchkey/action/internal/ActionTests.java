@@ -87,11 +87,32 @@ final class ActionTests {
   }
 
   @Test
+  void saysWhatWasCheckedBeforeADestructionAndHowToUndoIt() {
+    long key = shop.deploy();
+    shop.act("action=rotate", "keyset=orders");
+    shop.sources.add(NoCards.class);
+
+    Result scheduled = shop.act("action=schedule-destroy", "keyset=orders", "key=" + key);
+
+    assertThat(scheduled.out())
+        .containsSubsequence(
+            "is scheduled", "\nChecked: no row", "\nNot checked:", "undo this step");
+    assertThat(follow(scheduled.out(), "cancel-destroy").out()).contains("no longer scheduled");
+    assertThat(
+            shop.act("action=schedule-destroy", "keyset=orders", "key=" + key, "format=json")
+                .json()
+                .path("notes")
+                .toString())
+        .containsSubsequence("Checked: ", "Not checked: ", "action=cancel-destroy");
+  }
+
+  @Test
   void findsDataOfADisabledKey() {
     long key = shop.deploy();
     shop.act("action=rotate", "keyset=orders");
     assertThat(shop.act("action=disable", "keyset=orders", "key=" + key).out())
-        .contains("cannot check for recent use");
+        .contains("are not counted", "Not checked: whether running instances", "action=enable")
+        .doesNotContain("Checked:");
     shop.sources.add(Cards.class);
 
     Result status = shop.act("action=status");
@@ -389,6 +410,18 @@ final class ActionTests {
     @Override
     public long count(KeysetId keyset, long keyId) {
       return 7;
+    }
+  }
+
+  static final class NoCards implements KeyReferences {
+    @Override
+    public long count(KeysetId keyset, long keyId) {
+      return 0;
+    }
+
+    @Override
+    public boolean covers(KeysetId keyset) {
+      return true;
     }
   }
 

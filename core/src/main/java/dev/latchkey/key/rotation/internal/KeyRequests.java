@@ -242,6 +242,11 @@ record KeyRequests(
 
   private Stream<Text> otherUses(long key) {
     boolean counted = data.isCounted();
+    if (!uses.servesRequests()) { // the result of such an action says what is not checked
+      return counted
+          ? Stream.empty()
+          : Stream.of(Text.of("references to %s are not counted", Text.key(key)));
+    }
     if (counted && uses.isKnownToBeUnused(key)) {
       return Stream.empty();
     }

@@ -79,6 +79,10 @@ public final class RecentUses {
                 .formatted(key, text(key))));
   }
 
+  public boolean servesRequests() {
+    return servesRequests;
+  }
+
   public boolean isKnownToBeUnused(long key) {
     return servesRequests
         && registry.countsUsesOf(keyset, key)
@@ -88,9 +92,6 @@ public final class RecentUses {
   /** What this instance knows about the uses of a key, as a clause. */
   public String text(long key) {
     Optional<String> own = text(used(key), "key " + key);
-    if (own.isEmpty() && !servesRequests) {
-      return "this process serves no requests, so it cannot check for recent use of the key. Data and tokens that need the key fail until you undo this action";
-    }
     if (registry.countsUsesOf(keyset, key)) {
       return own.orElse("this instance has not decrypted or verified with it since startup");
     }

@@ -60,7 +60,7 @@ class RecentUsesTests {
         new RecentUses("orders", registry, HOUR, /* servesRequests= */ false, orders.clock);
 
     assertThat(action.isKnownToBeUnused(1)).isFalse();
-    assertThat(action.text(1)).contains("serves no requests");
+    assertThat(action.servesRequests()).isFalse();
   }
 
   private void decryptWithTheRetiredKey() throws GeneralSecurityException {
