@@ -189,11 +189,10 @@ public final class MigrateCommand implements Callable<Integer> {
   private void printDefaults(List<String> locations) {
     if (!locations.isEmpty()) {
       print(
-          "These secrets stay in your files, as defaults for development. Each server must have its own value, from\nthe store or an environment variable, or else it uses the default:",
+          "These secrets stay in your files, as defaults for development. A server without its own value uses them too:",
           locations);
       console.print(
-          ("The command audit still reports these defaults. Once no server uses them, delete them from the files, and\n"
-                  + "let developers set these properties through environment variables.\nTo keep the defaults instead, accept all current findings with `%s`.\n")
+          "Once no server uses these defaults, delete them, and let developers set variables instead.\nTo keep them, accept all findings of audit with `%s`.\n"
               .formatted(project.advice().command("audit", "--write-baseline")));
     }
   }

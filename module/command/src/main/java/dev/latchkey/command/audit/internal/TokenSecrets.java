@@ -50,7 +50,7 @@ public final class TokenSecrets {
     return String.join(
         System.lineSeparator(),
         "If %s signs this application's tokens, you can import it into a keyset.".formatted(name),
-        "Latchkey then rotates the signing key, and existing tokens stay valid. The manual's page \"Take over a token key\" has the steps, which include this property:",
+        "The key then rotates, and existing tokens stay valid. Follow \"Take over a token key\" in the manual, with:",
         "  latchkey.keysets.tokens.import-from=" + source,
         "");
   }

@@ -51,9 +51,8 @@ record NextSteps(Project project, Profile profile, Setup setup) {
     }
     return Optional.of(
         """
-        The keysets need the table %s in your database. If you encrypt a column, the migration that
-        encrypt-column writes creates that table. Otherwise, make sure that your own migrations have it before you deploy. Its
-        SQL is in Latchkey's docs/stores/database.md#create-the-table, and below dev/latchkey/jdbc in the jar of latchkey-store-jdbc.
+        The keysets need the table %s. Unless encrypt-column adds it to a migration, add it yourself before you deploy.
+        Its SQL is in Latchkey's docs/stores/database.md#create-the-table, and in the jar of latchkey-store-jdbc.
         """
             .formatted(name));
   }

@@ -108,7 +108,7 @@ final class RolloutStatus {
     return new Next(
         cipher.acceptsPlaintext()
             ? Text.of(
-                "No plaintext is left, but the column still accepts it. When no instance writes plaintext, remove each of these that you have set: `plaintext = ...` in the annotation, the property `%s`, and `latchkey.fields.accept-plaintext`. Keep a setting that also applies to another database with plaintext. Then restart the instances. Finally, erase the old plaintext from the database's files, with the statements that `latchkey encrypt-column` prints.",
+                "No plaintext is left, but the column still accepts it. When no instance writes plaintext, remove `plaintext = ...` from the annotation, and the properties `%s` and `latchkey.fields.accept-plaintext`, unless another database needs them. Then restart the instances, and erase the old plaintext with the statements that `latchkey encrypt-column` prints.",
                 RowProblems.modeProperty(cipher))
             : Text.of("Every row is encrypted."),
         null);
