@@ -156,6 +156,7 @@ class KeysetsInDatabaseIntegrationTests {
 
   @Test
   void countsRowsWithoutTheKeyIfThePasswordIsGiven() throws IOException {
+    shop.ok("backup recover --apply", backup);
     createCustomers();
     shop.variables.remove("LATCHKEY_MASTER_KEY_FILE");
     assertThat(shop.fails("encrypt-column")).contains("LATCHKEY_MASTER_KEY_FILE");

@@ -139,6 +139,7 @@ class WithoutAPauseIntegrationTests {
   }
 
   private void rollOut() throws Exception {
+    printed.append(laptop.type("./latchkeyw encrypt-column --profiles prod", 1));
     assertThat(printed)
         .as("the numbers of the command")
         .contains(

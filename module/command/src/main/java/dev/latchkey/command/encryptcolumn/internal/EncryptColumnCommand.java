@@ -16,7 +16,6 @@ import dev.latchkey.store.internal.disk.ProcessKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
@@ -87,35 +86,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       description = "Prints the statements that remove the next column of a blind index.")
   private @Nullable String removed;
 
-  /** The report, while it is open whether the summary of a saved pause replaces it. */
-  private final List<String> heldBack = new ArrayList<>();
-
   @Override
   public Integer call() throws IOException {
-    try {
-      return run();
-    } finally {
-      printHeldBack();
-    }
-  }
-
-  private boolean maySummarize() {
-    return withPause && migration != null && !apply;
-  }
-
-  private void report(String line) {
-    heldBack.add(line);
-    if (!maySummarize()) {
-      printHeldBack();
-    }
-  }
-
-  private void printHeldBack() {
-    heldBack.forEach(each -> console.line("%s", each));
-    heldBack.clear();
-  }
-
-  private int run() throws IOException {
     if (removed != null && (apply || decrypt)) {
       throw new LatchkeyException(
           "--remove-next-column cannot be combined with --apply or --decrypt",
@@ -163,8 +135,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                       ? null
                       : new StoredKeysets(project, environment, backend, database),
                   environment,
-                  new Rollout.Options(apply, concurrently, withPause),
-                  this::report),
+                  new Rollout.Options(apply, concurrently, withPause, migration != null),
+                  this::print),
               ofStore);
       place =
           PlaceOfKeys.find(
@@ -180,19 +152,16 @@ public final class EncryptColumnCommand implements Callable<Integer> {
               + (apply ? " Rows that were already rewritten are not rolled back." : ""),
           ex);
     }
-    boolean summarizes = maySummarize() && !outcome.summary().isEmpty();
-    if (!summarizes) {
-      printHeldBack();
+    if (migration == null) {
+      outcome.steps().forEach(this::print);
     }
     Changes.allOrNone(changes -> write(outcome, environment, changes));
     if (!decrypt && removed == null) {
       Changes.allOrNone(
           changes -> place.handle(writeProperties && outcome.isAllPlain(), console, changes));
     }
-    if (summarizes) {
-      heldBack.clear();
-      console.line("");
-      outcome.summary().forEach(each -> console.line("%s", each));
+    if (migration != null) {
+      outcome.besideFile().forEach(this::print);
     }
     SiblingColumns.warnings(project).forEach(each -> console.line("%nWarning: %s", each));
     // with --apply, the exit code is about the rows
@@ -202,8 +171,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           "%nThe work that is listed above remains to be done%s.%s",
           outcome.next() == null ? "" : ", including its statements",
           hasSaved ? "" : " Until then, the command exits with 1.");
-    } else if (!outcome.isDone() && outcome.next() != null && !apply) {
-      explainWhatRemains();
+    } else if (!outcome.isDone() && outcome.next() != null && !apply && migration == null) {
+      console.line(
+          "%nThe statements above still have to run on this database. Until then, the command exits with 1.");
+      console.line(
+          "If you have already saved the statements as a migration for another environment, deploy that migration here too.");
     }
     if (outcome.isDone() && outcome.hasWork() && !apply && !withPause) {
       console.line(
@@ -228,16 +200,22 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     if (decrypt) {
       return rollout.decrypt();
     }
-    report(
-        "The command cannot check subqueries and some other JPQL, or queries that your code builds. Start the application before you deploy: it logs each @Query that will fail.");
-    return rollout.encrypt(ofStore);
+    Rollout.Outcome outcome = rollout.encrypt(ofStore);
+    print(
+        "The command cannot check all queries. Start the application locally: it logs each @Query that will fail.");
+    return outcome;
   }
 
   /** Saves the migration and adds the properties, or says how to. */
   private void write(Rollout.Outcome outcome, ConfigurableEnvironment environment, Changes changes)
       throws IOException {
     if (migration != null) {
-      save(outcome.next(), migration, environment, changes);
+      try {
+        save(outcome.next(), migration, environment, changes);
+      } catch (LatchkeyException ex) {
+        outcome.steps().forEach(this::print);
+        throw ex;
+      }
     } else if (outcome.next() != null && !withH2 && hasH2Too(environment)) {
       console.line(
           "%nH2 is among the dependencies. To save the statements for H2 too, add --with-h2 --migration FILE.");
@@ -274,15 +252,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
         && !PoolSetting.URL.in(environment).orElse("").startsWith("jdbc:h2:");
   }
 
-  private void explainWhatRemains() {
-    if (migration == null) {
-      console.line(
-          "%nThe statements above still have to run on this database. Until then, the command exits with 1.");
-      console.line(
-          "If you have already saved the statements as a migration for another environment, deploy that migration here too.");
-    } else {
-      console.line("%nThe saved migration still has to run on this database.");
-    }
+  private void print(String line) {
+    console.line("%s", line);
   }
 
   /** Opens the store; null if there is no store, and none is needed to count the rows. */

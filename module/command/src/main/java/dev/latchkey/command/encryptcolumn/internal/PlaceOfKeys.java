@@ -12,7 +12,6 @@ import dev.latchkey.command.internal.edit.Changes;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.Connection;
 import dev.latchkey.store.internal.DatabaseConnection;
 import java.io.IOException;
 import java.util.List;
@@ -74,12 +73,16 @@ record PlaceOfKeys(Project project, FirstKeys first, Keys keys) {
   }
 
   private static Keys keysIn(Backend backend, DataSource database, List<KeysetId> owned) {
-    for (Connection each : backend.connections().all()) {
-      if (each instanceof DatabaseConnection table && table.missingTable(database).isPresent()) {
-        return Keys.NONE;
-      }
-    }
-    return NewKeysets.hasKeysets(backend, owned) ? Keys.ENOUGH : Keys.NONE;
+    return !lacksTable(backend, database) && NewKeysets.hasKeysets(backend, owned)
+        ? Keys.ENOUGH
+        : Keys.NONE;
+  }
+
+  static boolean lacksTable(Backend backend, DataSource database) {
+    return backend.connections().all().stream()
+        .anyMatch(
+            it ->
+                it instanceof DatabaseConnection table && table.missingTable(database).isPresent());
   }
 
   /**

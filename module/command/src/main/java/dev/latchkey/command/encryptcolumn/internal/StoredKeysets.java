@@ -1,11 +1,14 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfigurationCheck;
 import dev.latchkey.command.internal.ApplicationKeysets;
+import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.fields.internal.rollout.KeysetLoader;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.store.Backend;
@@ -23,6 +26,17 @@ record StoredKeysets(
     return store.call(Backend::type).equals("vault")
         ? Optional.of(PolicyName.commandToWrite(project, project.operatorNamespace(environment)))
         : Optional.empty();
+  }
+
+  @Override
+  public boolean isNew(String name) {
+    try {
+      KeysetId id = new KeysetId(MissingProviders.firstKeysIn(environment).owner(), name);
+      return store.call(
+          it -> PlaceOfKeys.lacksTable(it, database) || it.keysets().load(id).isEmpty());
+    } catch (LatchkeyException _) {
+      return false;
+    }
   }
 
   @Override

@@ -82,17 +82,21 @@ class ColumnReportIntegrationTests extends ClubProject {
             "No statement can run now");
     Files.delete(project.resolve("target/classes/Members.class"));
 
-    Run first = save("V1__prepare.sql");
+    Run first = Run.in(project, "encrypt-column");
+    Run saved = save("V1__prepare.sql");
 
-    assertThat(first.code()).isZero();
+    assertThat(saved.code()).isZero();
+    assertThat(saved.out())
+        .containsSubsequence("id 1 = 3", "Saved to", "-- 2.", "run the command again")
+        .doesNotContain("alter table", "-- 3.", "example.com");
     assertThat(first.out())
         .containsSubsequence(
             "club_member.email: 3 plain, 0 encrypted",
+            "2 rows become duplicates with the normalization CASE_FOLD",
+            "id 1 = 3",
             "with room for 108 bytes of the plaintext of Member.email",
             "Column club_member.email_index is missing",
             "1 row will not fit into the column as it is: id 2.",
-            "2 rows become duplicates with the normalization CASE_FOLD",
-            "id 1 = 3",
             "-- 1.",
             "(1431)",
             "email_index",
@@ -229,11 +233,10 @@ class ColumnReportIntegrationTests extends ClubProject {
     jdbc.execute(
         "create table club_guest (id int, login varchar(255), address varchar(3000), phone varchar(255))");
 
-    assertThat(save("V1__prepare.sql").out())
-        .contains(
-            "@Size(max = ...)",
-            "login set data type varchar(1435)",
-            "phone set data type varchar(1435)")
+    assertThat(save("V1__prepare.sql").out()).contains("@Size(max = ...)");
+    assertThat(migrations.resolve("V1__prepare.sql"))
+        .content()
+        .contains("login set data type varchar(1435)", "phone set data type varchar(1435)")
         .doesNotContain("address set data type");
     migrate();
 
@@ -263,8 +266,8 @@ class ColumnReportIntegrationTests extends ClubProject {
     jdbc.execute("create table club_visit (id bigint primary key, began timestamp(3) null)");
     jdbc.execute("insert into club_visit values (1, '2026-05-04 10:00:00.123')");
 
-    assertThat(save("V1__prepare.sql").out())
-        .contains("Pause it, or use a second column", "time_zone = '+03:00'");
+    assertThat(save("V1__prepare.sql").out()).contains("Pause it, or use a second column");
+    assertThat(migrations.resolve("V1__prepare.sql")).content().contains("time_zone = '+03:00'");
     migrate();
 
     assertThat(jdbc.queryForObject("select began from club_visit", String.class))
@@ -340,10 +343,10 @@ class ColumnReportIntegrationTests extends ClubProject {
     jdbc.execute("create table club_fee (id int, club_id int, payer text, amount numeric(19, 4))");
     jdbc.execute("create view amounts as select amount from club_fee");
 
+    assertThat(Run.in(project, "encrypt-column").out()).contains("(\"club_id\", payer_index)");
     assertThat(save("V1__prepare.sql").out())
         .contains(
             "has the scale 4, but Fee.amount declares the scale 2",
-            "(\"club_id\", payer_index)",
             "while the view amounts uses it");
     assertThat(migrations).doesNotExist();
   }

@@ -345,11 +345,11 @@ class PauseIntegrationTests extends ClubProject {
     assertThat(run.code()).isZero();
     assertThat(run.out())
         .containsSubsequence(
-            "Saved to",
-            "email=accept",
             "200 plain",
             "Roster.reachable may go wrong",
             "has a default",
+            "Saved to",
+            "email=accept",
             "Scale to zero",
             "run the migration",
             "action=backup",

@@ -79,9 +79,8 @@ class TriggerReportIntegrationTests extends ClubProject {
     jdbc.execute(
         "create trigger tidy before update on club_member for each row execute function tidy()");
 
-    assertThat(save("V1__prepare.sql").out())
-        .contains("drop trigger if exists tidy", "Saved to")
-        .doesNotContain("would fire");
+    assertThat(Run.in(project, "encrypt-column").out()).contains("drop trigger if exists tidy");
+    assertThat(save("V1__prepare.sql").out()).contains("Saved to").doesNotContain("would fire");
   }
 
   @Test

@@ -66,7 +66,7 @@ class WithH2IntegrationTests extends ClubProject {
     assertThat(run.code()).isZero();
     assertThat(run.out())
         .contains("V2__encrypt.sql: the migration that prepares the tables for encryption.")
-        .contains("The saved migration still has to run on this database.")
+        .contains("run the migration unless startup does")
         .doesNotContain("exits with 1");
     assertThat(project.resolve(SECOND)).doesNotExist();
     migrateBoth();

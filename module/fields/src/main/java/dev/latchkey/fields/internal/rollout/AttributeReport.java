@@ -4,35 +4,29 @@ import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The lines of the report for one attribute.
+ * The lines of the report for one attribute, each without its last full stop.
  *
  * @param weight that of its heaviest finding
  * @param isCountable false if the column has only the numbers of its values
  */
-record AttributeReport(List<Line> lines, Weight weight, boolean isCountable) {
+record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
 
-  /** A text, and its {@linkplain Finding#remainder remainder}, both without the last full stop. */
-  record Line(String text, String remainder) {
-
-    Line(String text) {
-      this(text, text);
-    }
-
-    void printTo(Lines out) {
-      out.detail("  %s.", Lines.inOneLine(text));
-      if (!remainder.isEmpty()) {
-        out.summary().add("  %s.".formatted(Lines.inOneLine(remainder)));
-      }
-    }
-  }
-
-  /** The methods that an attribute breaks, followed by the findings for its column and mapping. */
+  /**
+   * The methods that an attribute breaks, the obstacles, and the other findings.
+   *
+   * @param wording returns the text of a finding, which is empty to leave it out
+   */
   static AttributeReport of(
-      AttributeDescription attribute, List<Finding> findings, boolean isCountable) {
+      AttributeDescription attribute,
+      List<Finding> findings,
+      Function<Finding, String> wording,
+      boolean isCountable) {
     List<String> methods =
         attribute.brokenMethods().stream()
             .map(AttributeDescription.BrokenMethod::sentence)
@@ -40,9 +34,13 @@ record AttributeReport(List<Line> lines, Weight weight, boolean isCountable) {
     AttributeDescription.Review mapping = attribute.review();
     return new AttributeReport(
         Stream.of(
-                methods.stream().map(Line::new),
-                findings.stream().map(it -> new Line(it.text(), it.remainder())).distinct(),
-                mapping.lines().map(Line::new))
+                methods.stream(),
+                findings.stream()
+                    .sorted(Comparator.comparing(it -> !it.isObstacle()))
+                    .map(wording)
+                    .filter(it -> !it.isEmpty())
+                    .distinct(),
+                mapping.lines())
             .flatMap(each -> each)
             .toList(),
         findings.stream()
@@ -55,10 +53,9 @@ record AttributeReport(List<Line> lines, Weight weight, boolean isCountable) {
 
   /** The report for an attribute whose column the command cannot locate. */
   static AttributeReport withoutColumn(AttributeDescription attribute) {
-    List<Line> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
+    List<String> lines = new ArrayList<>(of(attribute, List.of(), Finding::text, true).lines);
     lines.add(
-        new Line(
-            "Its column was not examined. Start the application with logging.level.dev.latchkey.tables=debug for its findings and statements"));
+        "Its column was not examined. Start the application with logging.level.dev.latchkey.tables=debug for its findings and statements");
     return new AttributeReport(lines, Weight.PROBLEM, true);
   }
 

@@ -2,24 +2,13 @@ package dev.latchkey.fields.internal.rollout;
 
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.rows.KeylessCounter;
-import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Where a report is printed.
- *
- * @param summary collects the lines that still matter once the migration of a pause is saved
- */
-record Lines(Consumer<String> consumer, List<String> summary) {
+/** Where a report is printed. */
+record Lines(Consumer<String> consumer) {
 
   /** Prints a line: a format of {@link String#format}. */
   void line(String format, Object... arguments) {
-    detail(format, arguments);
-    summary.add(format.formatted(arguments));
-  }
-
-  /** Prints a line that the summary leaves out. */
-  void detail(String format, Object... arguments) {
     consumer.accept(format.formatted(arguments));
   }
 

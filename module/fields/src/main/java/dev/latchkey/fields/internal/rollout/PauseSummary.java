@@ -17,7 +17,8 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
    * @param hasModeProperty whether a property already sets the mode of an attribute
    */
   Stream<String> lines(Predicate<AttributeDescription> hasModeProperty) {
-    List<String> lines = new ArrayList<>(pause.space());
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(pause.space());
     if (pause.createsStore()) {
       lines.add(
           "The migration also creates the keysets' table. If you lost that table, restore it from a backup.");
@@ -30,11 +31,8 @@ record PauseSummary(RolloutPlan plan, Pause pause) {
         .filter(each -> each.mode() != Plaintext.ACCEPT)
         .filter(each -> !pause.prepares(each) || hasModeProperty.test(each.attribute()))
         .forEach(each -> lines.add(RolloutPlan.toAccept(each, pause)));
-    lines.add("");
     lines.add(
-        "Next, read the migration's comments. Start the application locally: it logs each @Query that will fail.");
-    lines.add(
-        "Scale to zero, disable automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
+        "Next, read the migration's comments. Scale to zero, disable automatic rollbacks, dump the database, run the migration unless startup does, and deploy.");
     step(
         "Back up the new keys:",
         Stream.of(plan.action("backup") + " --latchkey.output=DIRECTORY"),

@@ -41,8 +41,9 @@ public final class Rollout {
    * @param apply whether to rewrite the rows
    * @param concurrently whether the statements build indexes without blocking writes
    * @param withPause whether the application stops, so that one migration and one deployment do
+   * @param saves whether a file gets the statements, so that the report omits what they correct
    */
-  public record Options(boolean apply, boolean concurrently, boolean withPause) {}
+  public record Options(boolean apply, boolean concurrently, boolean withPause, boolean saves) {}
 
   /**
    * The result of a call.
@@ -51,7 +52,8 @@ public final class Rollout {
    * @param hasWork whether it found rows to rewrite
    * @param next the statements that can run now; null if there are none
    * @param properties those that the configuration lacks for a pause, in order
-   * @param summary replaces the report once {@code next} is saved; empty unless that is a pause's
+   * @param steps the lines of all steps, with their statements
+   * @param besideFile the lines that replace {@code steps} if {@code next} is left to a file
    * @param isAllPlain whether every column that is to be encrypted is known to have no ciphertext
    */
   public record Outcome(
@@ -59,7 +61,8 @@ public final class Rollout {
       boolean hasWork,
       @Nullable MigrationFile next,
       Map<String, String> properties,
-      List<String> summary,
+      List<String> steps,
+      List<String> besideFile,
       boolean isAllPlain) {}
 
   private final List<AttributeDescription> attributes;
@@ -69,6 +72,7 @@ public final class Rollout {
   private final Options options;
   private final Lines out;
   private final RolloutPlan plan;
+  private boolean lacksKeyset;
 
   /**
    * Reads nothing yet.
@@ -92,7 +96,7 @@ public final class Rollout {
     this.plan =
         new RolloutPlan(
             options.concurrently, options.withPause, List.of(environment.getActiveProfiles()));
-    this.out = new Lines(lines, new ArrayList<>());
+    this.out = new Lines(lines);
   }
 
   /**
@@ -139,18 +143,17 @@ public final class Rollout {
             .process(attributes, plan);
     Pause pause =
         options.withPause ? Pause.of(plan.all().toList(), ofStore, database, environment) : null;
-    MigrationFile next = print(plan.encrypting(pause));
+    Instructions steps = plan.encrypting(pause);
     return new Outcome(
         isDone && ofStore.isEmpty(),
         positions.stream().anyMatch(each -> each.counts().plain() > 0),
-        next,
+        steps.next(),
         pause == null ? Map.of() : pause.properties(attributes, this::hasModeProperty),
-        pause != null && pause.migration().equals(next)
-            ? Stream.concat(
-                    out.summary().stream(),
-                    new PauseSummary(plan, pause).lines(this::hasModeProperty))
-                .toList()
-            : List.of(),
+        withPolicy(steps.lines()),
+        withPolicy(
+            pause != null && pause.migration().equals(steps.next())
+                ? new PauseSummary(plan, pause).lines(this::hasModeProperty).toList()
+                : steps.besideFile()),
         positions.size() == attributes.size()
             && positions.stream().allMatch(it -> it.counts().plain() == it.counts().total()));
   }
@@ -242,7 +245,15 @@ public final class Rollout {
         database,
         each -> runs.containsKey(each) ? runs.get(each).overhead() : StoredForm.MOST_OVERHEAD,
         AllowedTriggers.in(environment),
-        plan);
+        plan,
+        this::wording);
+  }
+
+  /** Leaves out what the saved statements correct. Only a pause also settles a mere note. */
+  private String wording(Finding finding) {
+    boolean isNote = finding.weight() == Finding.Weight.NOTE && finding.remainder().isEmpty();
+    boolean isOpen = finding.isObstacle() || (isNote && !options.withPause);
+    return options.saves && !options.apply && !isOpen ? finding.remainder() : finding.text();
   }
 
   /** The runs of the attributes whose mapping is certain, and whose keyset is available. */
@@ -277,31 +288,31 @@ public final class Rollout {
       if (options.apply) {
         throw ex;
       }
-      out.detail(
-          "Keyset %s could not be read (%s). This is normal for a new keyset, which the application creates at startup. Only --apply needs the keys.",
-          keyset, String.valueOf(ex.getMessage()));
-      keysets
-          .commandToWritePolicy()
-          .ifPresent(
-              command ->
-                  out.line(
-                      "If keyset %s is new, the application's Vault policy does not permit it yet. With the keyset declared, run this before deploying:%n    %s",
-                      keyset, command));
+      lacksKeyset = true;
+      if (!keysets.isNew(keyset)) {
+        out.line(
+            "Keyset %s could not be read (%s). Only --apply needs the keys.",
+            keyset, String.valueOf(ex.getMessage()));
+      }
       return Optional.empty();
     }
   }
 
-  private Outcome conclude(boolean isDone, boolean hasWork, Instructions steps) {
-    return new Outcome(isDone, hasWork, print(steps), Map.of(), List.of(), false);
+  /** Vault's policy names each keyset, so it does not permit a new one. */
+  private List<String> withPolicy(List<String> steps) {
+    Stream<String> policy =
+        Stream.ofNullable(lacksKeyset ? keysets : null)
+            .flatMap(it -> it.commandToWritePolicy().stream())
+            .flatMap(
+                it ->
+                    Stream.of(
+                        "", "With new keysets declared, write Vault's policy again:", "    " + it));
+    return Stream.concat(policy, steps.stream()).toList();
   }
 
-  /** Returns the statements that can run now. */
-  private @Nullable MigrationFile print(Instructions steps) {
-    if (!steps.lines().isEmpty()) {
-      out.detail("%nThe steps, with their statements:%n");
-      steps.lines().forEach(each -> out.detail("  %s", each));
-    }
-    return steps.next();
+  private Outcome conclude(boolean isDone, boolean hasWork, Instructions steps) {
+    return new Outcome(
+        isDone, hasWork, steps.next(), Map.of(), steps.lines(), steps.besideFile(), false);
   }
 
   /** Prints findings, and returns false if a finding is a problem. */

@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -50,6 +51,7 @@ final class TableReports {
   private final ToIntFunction<AttributeDescription> overhead;
   private final AllowedTriggers allowedTriggers;
   private final RolloutPlan plan;
+  private final Function<Finding, String> wording;
   private final Map<AttributeDescription, AttributeReport> reports = new HashMap<>();
 
   /**
@@ -63,13 +65,15 @@ final class TableReports {
       DataSource database,
       ToIntFunction<AttributeDescription> overhead,
       AllowedTriggers allowedTriggers,
-      RolloutPlan plan) {
+      RolloutPlan plan,
+      Function<Finding, String> wording) {
     this.located = attributes.stream().filter(each -> each.place().isCertain()).toList();
     this.unlocated = attributes.stream().filter(each -> !each.place().isCertain()).toList();
     this.database = database;
     this.overhead = overhead;
     this.allowedTriggers = allowedTriggers;
     this.plan = plan;
+    this.wording = wording;
   }
 
   AttributeReport of(AttributeDescription attribute) throws SQLException {
@@ -234,6 +238,7 @@ final class TableReports {
           AttributeReport.of(
               each,
               findings.stream().filter(it -> it.column().name().equals(each.column())).toList(),
+              wording,
               verdict.largeObjects().stream().noneMatch(it -> it.name().equals(each.column()))));
     }
   }

@@ -26,8 +26,7 @@ final class WayForward {
   private final Lines out;
 
   /** For each line of the reports, the attributes that have it. */
-  private final Map<AttributeReport.Line, Set<AttributeDescription>> subjects =
-      new LinkedHashMap<>();
+  private final Map<String, Set<AttributeDescription>> subjects = new LinkedHashMap<>();
 
   WayForward(
       DataSource database,
@@ -124,22 +123,19 @@ final class WayForward {
   private void print(AttributeReport report) {
     report.lines().stream()
         .filter(line -> requireNonNull(subjects.get(line)).size() == 1)
-        .forEach(line -> line.printTo(out));
+        .forEach(this::print);
+  }
+
+  private void print(String line) {
+    out.line("  %s.", Lines.inOneLine(line));
   }
 
   /** Prints once what applies to several attributes. */
   private void printShared() {
     for (Set<AttributeDescription> group :
         subjects.values().stream().filter(each -> each.size() > 1).distinct().toList()) {
-      List<AttributeReport.Line> lines =
-          subjects.keySet().stream().filter(line -> group.equals(subjects.get(line))).toList();
-      String names = group.stream().map(Object::toString).collect(joining(", "));
-      if (lines.stream().allMatch(line -> line.remainder().isEmpty())) {
-        out.detail("%s:", names);
-      } else {
-        out.line("%s:", names);
-      }
-      lines.forEach(line -> line.printTo(out));
+      out.line("%s:", group.stream().map(Object::toString).collect(joining(", ")));
+      subjects.keySet().stream().filter(it -> group.equals(subjects.get(it))).forEach(this::print);
     }
   }
 }

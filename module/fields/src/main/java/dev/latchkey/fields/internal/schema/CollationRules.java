@@ -7,8 +7,8 @@ import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.Questions;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Names the texts that are equal for the database, but have different blind indexes. */
@@ -20,30 +20,23 @@ record CollationRules(Examination table, TableJudge.EmptyIndexes empty) {
     if (index == null || !index.isOfText() || !column.value().shape().isText()) {
       return;
     }
-    Map<String, String> ignored = new LinkedHashMap<>();
+    List<String> ignored = new ArrayList<>();
     // the question fails if the character set has no accents
     if (new Questions(table.connection())
         .ask("accents", () -> isEqual(needs, "e", "é"))
         .orElse(false)) {
-      ignored.put("accents", "A user who types a name without them is no longer found");
+      ignored.add("accents");
     }
     if (isEqual(needs, "a", "a ")) {
-      ignored.put("trailing spaces", "A search for 'Ann' no longer finds 'Ann '");
+      ignored.add("trailing spaces");
     }
     boolean differsInCase = !index.foldsCase() && judgeCase(column, index);
     if (!ignored.isEmpty()) {
       table.add(
           column,
           differsInCase ? Weight.CAVEAT : Weight.NOTE,
-          "Column %s ignores %s when it compares values, but a blind index does not"
-              .formatted(needs, String.join(" and ", ignored.keySet())));
-      ignored.forEach(
-          (what, example) ->
-              table.add(
-                  column,
-                  Weight.NOTE,
-                  "Searches and unique constraints now distinguish %s, which the column ignored. %s. To avoid that, normalize the values in the application"
-                      .formatted(what, example)));
+          "Column %s ignores %s, but searches and unique constraints on its blind index do not. To keep ignoring them, normalize the values in the application"
+              .formatted(needs, String.join(" and ", ignored)));
     }
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOfNextColumn whether only the rotation of an index needs it, and not the encryption
  * @param stranded the unique key that accepts every duplicate, because it compares ciphertexts and
  *     has no twin on the blind index; null for other findings
- * @param remainder the residual risk once the migration of a pause is saved; may be empty
+ * @param remainder the residual risk once the migrations are left to files; may be empty
  */
 public record Finding(
     ColumnNeeds column,

@@ -246,12 +246,6 @@ final class TypeRules {
                       .formatted(room, needs.plaintextIn(type.size())))
               .leaving(
                   "The migration widens the column, so it will accept values longer than " + room));
-      table.add(
-          Finding.of(
-                  needs,
-                  Weight.NOTE,
-                  "The new size follows from the length in the mapping, which only @Size enforces. If the values are always shorter, declare their length")
-              .settledByPause());
     }
     table.ask(column, "its digits after the point", new FractionRules(table)::judge);
     Location stored = column.value().entry().stored();

@@ -140,7 +140,8 @@ class EncryptColumnCommandIntegrationTests {
         List.of(withoutStore(), otherOwner.latchkey("encrypt-column", "--project", project))) {
       assertThat(run.err()).isEmpty();
       assertThat(run.out())
-          .contains("Only --apply needs the keys", "shop_customer.born: 3 plain, 0 encrypted")
+          .doesNotContain("could not be read")
+          .contains("shop_customer.born: 3 plain, 0 encrypted")
           .contains("alter column first_name set data type varchar(1435);");
     }
     assertThat(otherOwner.latchkey("encrypt-column", "--apply", "--project", project).err())

@@ -128,7 +128,7 @@ class ReleasedSchemasIntegrationTests {
 
       Run report = Run.in(project, "encrypt-column", "--migration", "V9__more.sql");
       assertThat(report.out())
-          .contains("deadlock", "Run these now")
+          .contains("deadlock", "Run it now")
           .doesNotContain("Plaintext.", "set data type")
           .doesNotContainPattern("-- \\d");
       assertThat(report.code()).as("as in Milestone 5").isZero();
