@@ -14,6 +14,7 @@ import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.rotation.KeyAction;
@@ -119,6 +120,7 @@ public record RotationDescriptor(
    *
    * @param property the property, or the prefix of imported ones followed by {@code *}
    * @param version the store's version, or null if it keeps none
+   * @param changedAt when the source stored that version of the secret, or null if that is unknown
    * @param generated whether this startup generated it
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -126,6 +128,7 @@ public record RotationDescriptor(
       String property,
       String reference,
       @Nullable Long version,
+      @Nullable Instant changedAt,
       Instant readAt,
       boolean generated) {
 
@@ -134,6 +137,8 @@ public record RotationDescriptor(
           lookup.property(),
           lookup.reference().toString(),
           lookup.version(),
+          // a platform writes its mounted files again for each container
+          lookup.reference().prefix().equals("dir") ? null : lookup.changedAt(),
           lookup.readAt(),
           lookup.generated());
     }
@@ -178,6 +183,7 @@ public record RotationDescriptor(
    * @param reencryption the last re-encryption of stored data that was requested, or null
    * @param data the stored data of this instance that is encrypted with the keyset
    * @param signing where each private key is; null if the keyset has only local keys
+   * @param history who has changed the keys; null unless the response is about this keyset alone
    * @param nextRotation when the active key is replaced, or null if that is not planned
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -199,9 +205,14 @@ public record RotationDescriptor(
       @Nullable String problem,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeysetStatus.Data> data,
       KeysetStatus.@Nullable Signing signing,
+      @Nullable KeyHistory history,
       @JsonIgnore @Nullable Instant nextRotation) {
 
     static Keyset of(KeysetStatus status) {
+      return of(status, null);
+    }
+
+    static Keyset of(KeysetStatus status, @Nullable KeyHistory history) {
       return new Keyset(
           status.id().owner(),
           kebab(status.access()),
@@ -221,6 +232,7 @@ public record RotationDescriptor(
           status.problem(),
           status.data(),
           status.signing(),
+          history,
           status.access().owns() ? nextRotation(status) : null);
     }
 

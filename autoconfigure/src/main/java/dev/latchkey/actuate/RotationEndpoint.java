@@ -68,7 +68,7 @@ public final class RotationEndpoint {
    */
   @ReadOperation
   public @Nullable Object named(@Selector String name) {
-    return operations.named(name);
+    return operations.withHistory(name);
   }
 
   /** The state of everything, as a page for people. */

@@ -102,6 +102,16 @@ public final class RotationOperations {
         .orElseGet(() -> certificates.status().get(name));
   }
 
+  /** Like {@link #named}, but also reads the history of a keyset that this application owns. */
+  public @Nullable Object withHistory(String name) {
+    return rotation
+        .keyset(name)
+        .<Object>flatMap(
+            status ->
+                rotation.owned(name).map(it -> RotationDescriptor.Keyset.of(status, it.history())))
+        .orElseGet(() -> named(name));
+  }
+
   /** Returns the details that the page shows for a keyset in addition to its status. */
   public KeysetNotes notes(String keyset) {
     return rotation

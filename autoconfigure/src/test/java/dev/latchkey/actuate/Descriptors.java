@@ -82,6 +82,7 @@ public final class Descriptors {
         problem,
         data,
         null,
+        null,
         policy == null ? null : nextRotation(policy, next, keys));
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
 import com.google.crypto.tink.Aead;
@@ -104,6 +105,32 @@ class RotationEndpointWebTests {
     assertThat(orders.at("/next/key").asString()).isEqualTo(spare.at("/id").asString());
     assertThat(Instant.parse(orders.at("/next/at").asString()))
         .isEqualTo(Instant.parse(active.at("/times/active").asString()).plus(Duration.ofDays(90)));
+  }
+
+  @Test
+  void showsTheHistoryOnlyForOneKeysetAndKeepsItDuringAnOutage() throws Exception {
+    start(UNRESTRICTED);
+    post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 200);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        get("/actuator/rotation/orders", 200)
+                            .at("/history")
+                            .findValuesAsString("by"))
+                    .containsExactly(
+                        "the first startup",
+                        "the first startup",
+                        "anonymous",
+                        "anonymous",
+                        "anonymous"));
+    assertThat(get("/actuator/rotation", 200).findValues("history")).isEmpty();
+
+    store().beginOutage();
+    JsonNode history = get("/actuator/rotation/orders", 200).at("/history");
+    assertThat(history.findValuesAsString("by")).endsWith("anonymous");
+    assertThat(history.path("note").asString()).contains("The store is out");
   }
 
   @Test

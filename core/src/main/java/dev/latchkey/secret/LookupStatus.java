@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param property the property that refers to it
  * @param reference the reference
  * @param version the store's version of the path; null if the store keeps none
+ * @param changedAt when the source stored that version of the path; null if that is unknown
  * @param readAt when it was read
  * @param generated whether this startup generated it
  * @since 0.1
@@ -20,5 +21,6 @@ public record LookupStatus(
     String property,
     SecretReference reference,
     @Nullable Long version,
+    @Nullable Instant changedAt,
     Instant readAt,
     boolean generated) {}

@@ -236,7 +236,7 @@ final class Action {
     return new Report(
             open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
             text,
-            name == null ? status : Objects.requireNonNull(operations.named(name)))
+            name == null ? status : Objects.requireNonNull(operations.withHistory(name)))
         .listingNotes(layout.notes())
         .listingProblems(name == null ? List.of() : open);
   }

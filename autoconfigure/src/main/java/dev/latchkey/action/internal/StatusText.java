@@ -8,6 +8,7 @@ import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.actuate.internal.digest.ProblemDigest;
 import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.DigestEntry;
+import dev.latchkey.actuate.internal.text.HistoryText;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.ProblemText;
@@ -19,6 +20,7 @@ import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
@@ -93,12 +95,20 @@ final class StatusText {
     KeyTable table = new KeyTable(page.now());
     table(only == null ? table.summary(keysets) : table.lines(keysets));
     keysets.forEach(only == null ? this::progress : (name, it) -> details(name, it, key -> true));
+    histories(keysets, only != null);
     paragraph();
     named("Secret", status.secrets(), isShown, StartupSummary::describe);
     named("Certificate", status.certificates(), isShown, StartupSummary::describe);
     status.lookups().stream()
         .filter(it -> isShown.test(it.property()))
-        .forEach(it -> line("Lookup " + StartupSummary.describe(it)));
+        .forEach(
+            it ->
+                line(
+                    "Lookup "
+                        + StartupSummary.describe(it)
+                        + (it.changedAt() == null
+                            ? ""
+                            : ", changed " + TimeText.of(it.changedAt(), page.now()))));
     status.hiddenReferences().stream()
         .filter(it -> isShown.test(it.property()))
         .forEach(
@@ -126,6 +136,22 @@ final class StatusText {
     table(new KeyTable(page.now()).summary(Map.of(name, performed.keyset())));
     details(name, performed.keyset(), key -> Long.valueOf(key.id()).equals(destroyed));
     return text.toString();
+  }
+
+  /** Shows the history of a single keyset. For all keysets, only shows what prevents theirs. */
+  private void histories(Map<String, Keyset> keysets, boolean isSingle) {
+    List<KeyHistory> all =
+        keysets.keySet().stream()
+            .map(name -> operations.notes(name).history().get())
+            .filter(it -> !it.changes().isEmpty())
+            .toList();
+    paragraph();
+    if (isSingle && !all.isEmpty()) {
+      table(HistoryText.lines(all.getFirst()));
+      HistoryText.note(all.getFirst()).stream().flatMap(String::lines).forEach(this::note);
+    } else {
+      HistoryText.failures(all.stream()).forEach(this::note);
+    }
   }
 
   private <T> void named(

@@ -100,6 +100,7 @@ final class LookupVersion {
                 property,
                 reference,
                 isNumbered ? value.version() : null,
+                value.changedAt().orElse(null),
                 value.readAt(),
                 generated));
   }

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,9 @@ public final class KeysetEditor {
   /** The keys that this editor has added, and that Tink generates unless a KMS does. */
   private final Map<Long, KeysetTemplate> added = new LinkedHashMap<>();
 
+  /** The keys that the keyset starts with, and that existed before. */
+  private final Set<Long> imported = new HashSet<>();
+
   /** The keys that are or were in a KMS; those that were destroyed last come last. */
   private final Map<Long, SigningKey> inKms = new LinkedHashMap<>();
 
@@ -83,6 +87,7 @@ public final class KeysetEditor {
   public static KeysetEditor adopt(KeysetId keyset, KeysetHandle handle, List<KeyMetadata> keys) {
     KeysetEditor editor = new KeysetEditor(keyset, 1, 0, KeysetHandle.newBuilder(handle));
     editor.keys.addAll(keys);
+    keys.forEach(key -> editor.imported.add(key.id()));
     for (int i = 0; i < handle.size(); i++) {
       editor.handleIds.add(id(handle, i));
     }
@@ -216,6 +221,10 @@ public final class KeysetEditor {
 
   public KeysetEditor addSpare(KeysetTemplate template, Duration propagation) {
     return add(KeyState.PENDING, template, propagation);
+  }
+
+  public boolean isImported(long id) {
+    return imported.contains(id);
   }
 
   public boolean hasSpare() {

@@ -187,6 +187,7 @@ final class LookedUpPath {
                         property,
                         reference,
                         value.version() == 0 ? null : versions.getOrDefault(field, value.version()),
+                        versions.containsKey(field) ? null : value.changedAt().orElse(null),
                         readAt,
                         field != null && generated.contains(field)));
   }
@@ -276,7 +277,10 @@ final class LookedUpPath {
                           !Objects.equals(earlier.values().get(field), later.values().get(field)))
                   .forEach(field -> versions.putIfAbsent(field, earlier.version()));
             });
-    known = Optional.of(SecretValue.keyValue(path, fields, later.version()));
+    known =
+        Optional.of(
+            SecretValue.keyValue(
+                path, fields, later.version(), later.changedAt().orElse(null), true));
     newest = Optional.of(later);
   }
 

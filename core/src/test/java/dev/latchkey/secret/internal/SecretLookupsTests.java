@@ -269,13 +269,13 @@ class SecretLookupsTests {
 
     lookups.get(user);
     assertThat(lookups.status("db.user", user))
-        .contains(new LookupStatus("db.user", user, 1L, clock.instant(), false));
+        .contains(new LookupStatus("db.user", user, 1L, null, clock.instant(), false));
     assertThat(lookups.status("db.password", PASSWORD)).isEmpty();
 
     lookups.get(GENERATED);
     assertThat(lookups.status("db.user", user)).map(LookupStatus::version).contains(2L);
     assertThat(lookups.status("db.password", PASSWORD))
-        .contains(new LookupStatus("db.password", PASSWORD, 2L, clock.instant(), true));
+        .contains(new LookupStatus("db.password", PASSWORD, 2L, null, clock.instant(), true));
   }
 
   @Test

@@ -9,12 +9,14 @@ import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.ssm.model.GetParameterRequest;
@@ -59,8 +61,8 @@ final class ParameterSource implements SecretSource, StorePolicies {
     if (!name.isHierarchy()) {
       return Optional.of(parameter(name, version));
     }
-    Map<String, String> fields = hierarchy(name);
-    if (fields.isEmpty()) {
+    Map<String, Parameter> parameters = hierarchy(name);
+    if (parameters.isEmpty()) {
       return imported(new ParameterName(name.text(), false), version);
     }
     if (version != null) {
@@ -68,7 +70,14 @@ final class ParameterSource implements SecretSource, StorePolicies {
           "%s is a hierarchy, which has no version %s".formatted(name, Printable.name(version)),
           "Remove ?version, or refer to each parameter in a property.");
     }
-    return Optional.of(SecretValue.keyValue("ssm@" + path, fields, 0));
+    Map<String, String> fields = new TreeMap<>();
+    parameters.forEach((field, each) -> fields.put(field, each.value()));
+    Instant changedAt =
+        parameters.values().stream()
+            .flatMap(each -> Stream.ofNullable(each.lastModifiedDate()))
+            .max(Instant::compareTo)
+            .orElse(null);
+    return Optional.of(SecretValue.keyValue("ssm@" + path, fields, 0, changedAt, true));
   }
 
   private Optional<SecretValue> imported(ParameterName name, @Nullable String version) {
@@ -120,9 +129,8 @@ final class ParameterSource implements SecretSource, StorePolicies {
     return SecretValue.ofText("ssm@" + name, found.value(), found.lastModifiedDate());
   }
 
-  private Map<String, String> hierarchy(ParameterName name) {
-    Map<String, String> fields = new TreeMap<>();
-    Map<String, String> origins = new TreeMap<>();
+  private Map<String, Parameter> hierarchy(ParameterName name) {
+    Map<String, Parameter> fields = new TreeMap<>();
     String token = null;
     do {
       GetParametersByPathRequest request =
@@ -136,13 +144,13 @@ final class ParameterSource implements SecretSource, StorePolicies {
           request(name, null, () -> store.client().getParametersByPath(request));
       for (Parameter each : page.parameters()) {
         String field = field(each.name().substring(name.text().length() + 1));
-        String other = origins.put(field, each.name());
-        if (other != null && !other.equals(each.name())) {
+        Parameter other = fields.put(field, each);
+        if (other != null && !other.name().equals(each.name())) {
           throw new LatchkeyException(
-              "%s and %s would both be imported as '%s'".formatted(other, each.name(), field),
+              "%s and %s would both be imported as '%s'"
+                  .formatted(other.name(), each.name(), field),
               "Delete or rename one of them.");
         }
-        fields.put(field, each.value());
       }
       token = page.nextToken();
     } while (token != null && !token.isEmpty());

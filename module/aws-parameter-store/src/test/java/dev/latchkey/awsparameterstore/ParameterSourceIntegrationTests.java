@@ -72,6 +72,16 @@ class ParameterSourceIntegrationTests extends SecretSourceContract {
   }
 
   @Test
+  void datesAHierarchyByItsNewestParameter() {
+    put(path + "/b", "first");
+    put(path + "/a", "second");
+
+    assertThat(source.read(path + "/", null).orElseThrow().changedAt())
+        .isPresent()
+        .isEqualTo(source.read(path + "/a", null).orElseThrow().changedAt());
+  }
+
+  @Test
   void resolvesTextsFieldsVersionsAndLabels() {
     put(path, "one");
     client.labelParameterVersion(it -> it.name("/" + path).labels("stable"));

@@ -3,6 +3,7 @@ package dev.latchkey.actuate.internal.page;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
+import dev.latchkey.actuate.internal.text.HistoryText;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
@@ -10,6 +11,7 @@ import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
@@ -32,7 +34,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     keys.removeAll(destroyed);
     TimeLine line = TimeLine.of(keys, keyset.next().at(), text.now());
     return Markup.of(
-        "<p>%s</p>%s%s%s%s%s%s<ul>\n%s%s%s\n%s</ul>",
+        "<p>%s</p>%s%s%s%s%s%s<ul>\n%s%s%s%s\n%s</ul>",
         next(keyset.next()),
         steps(),
         obstacle(),
@@ -47,6 +49,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 line.axis(text), TimeLine.legend(keys))
             : Markup.NONE,
         destroyed(destroyed),
+        history(notes.history().get()),
         offerToCount());
   }
 
@@ -75,6 +78,24 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         : Markup.of(
             "<li class=\"soft\"><details><summary>%s</summary>%s</details></li>",
             PageText.count(keys.size(), "destroyed key"), Markup.join(all));
+  }
+
+  private Markup history(KeyHistory history) {
+    List<Markup> changes =
+        history.changes().reversed().stream()
+            .map(
+                it ->
+                    Markup.of(
+                        "<li class=\"change\">%s <span>Key %s</span> <span>%s</span> <span>%s</span></li>\n",
+                        text.time(it.at()), it.key(), HistoryText.state(it), it.by()))
+            .toList();
+    return changes.isEmpty()
+        ? Markup.NONE
+        : Markup.of(
+            "<li class=\"soft\"><details><summary>History: who requested each change%s</summary>%s<ol>%s</ol></details></li>",
+            history.note() == null ? "" : " (incomplete)",
+            Markup.each("<p class=\"note\">%s</p>", HistoryText.note(history).stream().toList()),
+            Markup.join(changes));
   }
 
   private Markup offerToCount() {
@@ -167,6 +188,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     boolean changes =
         key.id().equals(next.key())
             || (key.state() == KeyState.ACTIVE && next.action().equals("promote"));
+    String origin = notes.history().get().beginsWithImport(key.id()) ? "imported" : "created";
     List<Markup> times =
         key.times().entrySet().stream()
             .sorted(Map.Entry.comparingByValue())
@@ -174,7 +196,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 each ->
                     Markup.of(
                         "<span class=\"step\">%s %s</span> ",
-                        each.getKey().equals("pending") ? "created" : PageText.word(each.getKey()),
+                        each.getKey().equals("pending") ? origin : PageText.word(each.getKey()),
                         text.time(each.getValue())))
             .toList();
     return Markup.of(
@@ -200,6 +222,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
   private Markup imported(RotationDescriptor.Key key) {
     return notes.imported().contains(Long.valueOf(key.id()))
+            || notes.history().get().beginsWithImport(key.id())
         ? Markup.of(" <span class=\"tag\">imported</span>")
         : Markup.NONE;
   }

@@ -60,6 +60,7 @@ final class PageStyle {
       .state::before { content: ""; display: inline-block; margin-right: .4rem; border: .3rem solid; border-radius: 50%; }
       .inside { padding: .2rem .9rem .6rem 2rem; border-top: 1px solid var(--line); }
       .key, .column { display: grid; grid-template-columns: minmax(13rem, 1fr) 3fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
+      .change { display: grid; grid-template-columns: 8.5rem 8rem 11rem 1fr; gap: 0 1rem; padding: .1rem 0; } .note { white-space: pre-wrap; }
       .step { display: inline-block; margin-right: .8rem; }
       svg { display: block; width: 100%; height: .6rem; margin: .45rem 0 .2rem; border-radius: 3px; background: var(--line); }
       rect { fill: currentColor; } .planned { opacity: .35; }
@@ -76,7 +77,7 @@ final class PageStyle {
         .row > summary > :nth-child(4), .wide { grid-column: span 2; }
         .head { display: block; } .head > span, .line > :empty { display: none; } header .soft { margin: 0; }
         .line > h3 { grid-column: span 2; } }
-      @media (max-width: 45rem) { .key, .column { grid-template-columns: 1fr; } .inside { padding-left: .9rem; }
+      @media (max-width: 45rem) { .key, .column { grid-template-columns: 1fr; } .change { grid-template-columns: 1fr 1fr; margin: .3rem 0; } .inside { padding-left: .9rem; }
         .line, .row > summary { display: flex; flex-direction: column; gap: .1rem; }
         .name *, summary small { display: inline-block; margin-right: .4rem; } .facts { gap: 0 1rem; }
         .name { order: -2; } .row > summary > :last-child { order: -1; } small svg + time { display: none; } }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Draws the rows of secrets, certificates and references. */
 record SecretRows(PageText text) {
@@ -127,7 +128,11 @@ record SecretRows(PageText text) {
   Markup lookup(Lookup lookup) {
     return PageRow.line(
         lookup.property(),
-        PageRow.cell(lookup.version() == null ? "" : "Version " + lookup.version()),
+        PageRow.cell(
+            lookup.version() == null ? "" : "Version " + lookup.version(),
+            Stream.ofNullable(lookup.changedAt())
+                .map(it -> Markup.of("changed %s", text.age(it)))
+                .toArray()),
         PageRow.cell(Markup.of("Read %s", text.age(lookup.readAt()))),
         PageRow.cell(lookup.reference()));
   }

@@ -1,5 +1,6 @@
 package dev.latchkey.actuate.internal.text;
 
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.Rotator;
@@ -12,7 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * What the page says about a keyset beyond its status.
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param imported the IDs of the keys that are known to be imported
  * @param run what the last run is doing
  * @param mayHaveUncountedData whether {@link UncountedData} finds any, which inspects all beans
+ * @param history reads the history from the store
  */
 public record KeysetNotes(
     List<ColumnStatus> columns,
@@ -29,13 +33,20 @@ public record KeysetNotes(
     @Nullable String steps,
     Set<Long> imported,
     RunState run,
-    BooleanSupplier mayHaveUncountedData) {
+    BooleanSupplier mayHaveUncountedData,
+    Supplier<KeyHistory> history) {
 
   public static final KeysetNotes NONE = ofColumns(List.of());
 
   public static KeysetNotes ofColumns(List<ColumnStatus> columns) {
     return new KeysetNotes(
-        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), RunState.NONE, () -> true);
+        columns,
+        /* obstacle= */ null,
+        /* steps= */ null,
+        Set.of(),
+        RunState.NONE,
+        () -> true,
+        () -> KeyHistory.NONE);
   }
 
   public static KeysetNotes of(Rotator keyset, ColumnStatusSource source, UncountedData uncounted) {
@@ -51,7 +62,8 @@ public record KeysetNotes(
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
         owner.data().runs().state(),
-        () -> uncounted.of(owner).isPresent());
+        () -> uncounted.of(owner).isPresent(),
+        SingletonSupplier.of(owner::history));
   }
 
   private static String steps(KeysetData data) {

@@ -24,6 +24,7 @@ import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.rotation.internal.data.RunState;
 import java.time.Instant;
 import java.util.List;
@@ -302,7 +303,8 @@ class ProblemDigestTests {
                     null,
                     Set.of(),
                     runs.getOrDefault(name, RunState.NONE),
-                    () -> false));
+                    () -> false,
+                    () -> KeyHistory.NONE));
   }
 
   private List<String> lines(Problem... problems) {

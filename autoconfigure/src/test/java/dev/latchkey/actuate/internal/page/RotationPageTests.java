@@ -300,7 +300,7 @@ class RotationPageTests {
                 FRESH,
                 Map.of(html, keyset),
                 Map.of(html, secret(html, null)),
-                List.of(new Lookup(html, html, 1L, NOW, false)),
+                List.of(new Lookup(html, html, 1L, null, NOW, false)),
                 Map.of()));
 
     assertThat(page)
@@ -388,6 +388,7 @@ class RotationPageTests {
                 "spring.datasource.password",
                 "vault@secret/orders-db#password",
                 3L,
+                null,
                 ago(3600),
                 false)),
         Map.of());

@@ -8,6 +8,7 @@ import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.internal.data.RunState;
@@ -154,7 +155,9 @@ class RunPageTests {
         Descriptors.application(
             "ok", List.of(), null, null, keysets, Map.of(), List.of(), Map.of()),
         List.of(),
-        name -> new KeysetNotes(List.of(), null, null, Set.of(), run, () -> false),
+        name ->
+            new KeysetNotes(
+                List.of(), null, null, Set.of(), run, () -> false, () -> KeyHistory.NONE),
         RotationPageTests.TEXT);
   }
 }

@@ -6,6 +6,7 @@ import dev.latchkey.releases.ReleaseClassPath;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,10 +102,18 @@ class RollingUpgrade {
           List.of(
               "--latchkey.vault.uri=" + server.uri(),
               "--latchkey.store.vault.transit-mount=" + server.mountTransit()));
-      String policy = server.policy(release.policy(arguments));
+      String old = release.policy(arguments);
+      assertThat(old).doesNotContain(".history");
+      String policy = server.policy(old);
       String updated = current.policy(with(NEW_KEYSET));
       arguments.add("--latchkey.vault.token=" + server.token(policy));
-      deploy(() -> server.post("sys/policies/acl/" + policy, Map.of("policy", updated)));
+      deploy(
+          () -> {
+            assertThat(history().path("note").asString("")).contains("/orders.history\" {");
+            assertThat(requesters()).containsOnly("not recorded");
+            assertThat(ask(current, "attention").toString()).doesNotContain("history");
+            server.post("sys/policies/acl/" + policy, Map.of("policy", updated));
+          });
 
       assertThat(release.ask("attention").toString()).doesNotContain("cannot count", " of server ");
       assertThat(current.ask("attention").toString()).doesNotContain(" of server ");
@@ -168,6 +177,8 @@ class RollingUpgrade {
     JsonNode added = current.ask("status", "added");
     fleet.exchange();
     operate(fleet, current);
+    Fleet.SOON.untilAsserted(() -> assertThat(requesters()).endsWith("an operator over JMX"));
+    assertThat(history().has("note")).isFalse();
 
     release.start(with(NEW_KEYSET));
     assertThat(release.ask("status", "added").findValuesAsString("id"))
@@ -177,6 +188,24 @@ class RollingUpgrade {
     operate(fleet, release);
     fleet.changeStates(release);
     fleet.exchange();
+    assertThat(requesters()).contains("an operator over JMX").endsWith("not recorded");
+  }
+
+  /** The release neither writes nor shows the history. */
+  private JsonNode history() {
+    return ask(current, "status", "orders").path("history");
+  }
+
+  private List<String> requesters() {
+    return history().findValuesAsString("by");
+  }
+
+  private static JsonNode ask(Instance instance, String... request) {
+    try {
+      return instance.ask(request);
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
   }
 
   private List<String> with(String argument) {

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.OptionalCalls;
 import dev.latchkey.internal.Parallel;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.KeysetAccess;
@@ -8,6 +9,7 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.DestructionReceipts;
+import dev.latchkey.key.document.internal.KeyHistories;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.OwnedDocuments;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
@@ -85,6 +87,8 @@ public record KeysetOpener(
             definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
             store::type,
             documents::poll);
+    HistoryRecorder.Target history = new HistoryRecorder.Target(new KeyHistories(store.keysets()), new OptionalCalls());
+    rotation.owners().forEach(each -> each.keepHistoryIn(history));
     Set<String> waiting =
         definitions.stream()
             .filter(waitsForRows)

@@ -14,6 +14,7 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.OwnedDocuments;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,7 @@ public final class KeysetOwner implements Rotator {
   private final RotationEvents events;
   private final FollowedKeyset keyset;
   private final Receipts receipts;
+  private final HistoryRecorder history;
   private final RemoteKeys remoteKeys;
   private final KeysetWriter writer;
   private final PublicHalfPublisher publicHalf;
@@ -110,6 +113,8 @@ public final class KeysetOwner implements Rotator {
     KeysetErasure erasure =
         new KeysetErasure(documents.keysets(), keyEncryptionKeys, keyset::requireNoFork);
     receipts = new Receipts(definition, documents.receipts(), events);
+    history =
+        new HistoryRecorder(definition.id(), events);
     PromotionRule rule =
         new PromotionRule(
             definition.id(),
@@ -133,6 +138,7 @@ public final class KeysetOwner implements Rotator {
             keyset,
             repository,
             receipts,
+            history,
             remoteKeys,
             definition.policy().rejectCompromised(),
             documents.maxDocumentSize(),
@@ -219,6 +225,7 @@ public final class KeysetOwner implements Rotator {
       opened();
     }
     publish();
+    history.saveIfDue();
   }
 
   @Override
@@ -363,7 +370,12 @@ public final class KeysetOwner implements Rotator {
                 oldGenerations::look));
   }
 
-  private synchronized void refresh(Inquiry inquiry) {
+  private void refresh(Inquiry inquiry) {
+    refreshWithLock(inquiry);
+    history.saveIfDue();
+  }
+
+  private synchronized void refreshWithLock(Inquiry inquiry) {
     if (purpose != Purpose.SERVICE) {
       look(inquiry);
       return;
@@ -529,50 +541,66 @@ public final class KeysetOwner implements Rotator {
         pause = data.runs().pause(request.by());
         risks = Stream.ofNullable(pause.risk()).map(Text::valueOf).toList();
       }
-      default -> risks = performWithLock(request);
+      default -> {
+        Inquiry inquiry = requests.prepare(request.action(), request.key(), request.force());
+        risks = onBehalfOf(request.by(), () -> performWithLock(request, inquiry));
+      }
     }
     return new Result(risks, data.runs().state(), pause, data.plainForm());
   }
 
-  private List<Text> performWithLock(RequestedAction request) {
+  /** Takes the lock for the steps of a request, and then adds them to the history. */
+  private <T> T onBehalfOf(String by, Supplier<T> request) {
+    try {
+      synchronized (this) {
+        String previous = history.requestedBy(by);
+        try {
+          return request.get();
+        } finally {
+          history.requestedBy(previous);
+        }
+      }
+    } finally {
+      history.saveIfDue();
+    }
+  }
+
+  private List<Text> performWithLock(RequestedAction request, Inquiry inquiry) {
     KeyAction action = request.action();
     Long key = request.key();
     boolean force = request.force();
     String by = request.by();
-    Inquiry inquiry = requests.prepare(action, key, force);
-    synchronized (this) {
-      try {
-        List<Text> note = List.of();
-        switch (action) {
-          case REENCRYPT -> {
-            keyset.follow(); // refuses after a rollback
-            data.reencrypt(by, request.rate());
-          }
-          case DECRYPT -> {
-            keyset.follow();
-            note = List.of(Text.valueOf(data.decrypt(force, by, request.rate())));
-          }
-          case RESTORE -> {
-            note = restorer.restore(force).stream().map(Text::valueOf).toList();
-            events.succeeded(); // DO NOT RESTART no longer holds
-            data.restoreNames();
-            followBackups();
-            data.steps().proceed();
-            besideRequest(publicHalf::restore);
-            remoteKeys.checkForOperator();
-            replaceUnfitSpare();
-          }
-          case COMPROMISE ->
-              note = remoteKeys.duringCompromise(() -> change(action, key, force, by, inquiry));
-          default -> note = change(action, key, force, by, inquiry);
+    try {
+      List<Text> note = List.of();
+      switch (action) {
+        case REENCRYPT -> {
+          keyset.follow(); // refuses after a rollback
+          data.reencrypt(by, request.rate());
         }
-        receipts.follow(keyset.metadata());
-        rewrapper.checkIfFailing(); // the write may have resolved it
-        return note;
-      } catch (LatchkeyException ex) {
-        requestFailed(ex);
-        throw ex;
+        case DECRYPT -> {
+          keyset.follow();
+          note = List.of(Text.valueOf(data.decrypt(force, by, request.rate())));
+        }
+        case RESTORE -> {
+          note = restorer.restore(force).stream().map(Text::valueOf).toList();
+          events.succeeded(); // DO NOT RESTART no longer holds
+          data.restoreNames();
+          followBackups();
+          data.steps().proceed();
+          besideRequest(publicHalf::restore);
+          remoteKeys.checkForOperator();
+          replaceUnfitSpare();
+        }
+        case COMPROMISE ->
+            note = remoteKeys.duringCompromise(() -> change(action, key, force, by, inquiry));
+        default -> note = change(action, key, force, by, inquiry);
       }
+      receipts.follow(keyset.metadata());
+      rewrapper.checkIfFailing(); // the write may have resolved it
+      return note;
+    } catch (LatchkeyException ex) {
+      requestFailed(ex);
+      throw ex;
     }
   }
 
@@ -584,22 +612,25 @@ public final class KeysetOwner implements Rotator {
    */
   public Map<Long, LatchkeyException> destroy(List<Long> keys, String by) {
     Inquiry inquiry = requests.prepareDestruction(keys);
-    synchronized (this) {
-      Map<Long, LatchkeyException> failures = new HashMap<>();
-      try {
-        keyset.followProved();
-        besideRequest(publicHalf::follow);
-        failures.putAll(requests.destroy(keys, false, by, inquiry));
-        besideRequest(publicHalf::follow);
-        besideRequest(oldGenerations::look); // a fence makes their commands unnecessary
-      } catch (LatchkeyException ex) {
-        keys.forEach(key -> failures.put(key, ex));
-      }
-      failures.keySet().removeIf(keyset.metadata()::isErased); // an instance was faster
-      failures.values().stream().distinct().forEach(this::requestFailed);
-      receipts.follow(keyset.metadata());
-      return failures;
+    return onBehalfOf(by, () -> destroyWithLock(keys, by, inquiry));
+  }
+
+  private Map<Long, LatchkeyException> destroyWithLock(
+      List<Long> keys, String by, Inquiry inquiry) {
+    Map<Long, LatchkeyException> failures = new HashMap<>();
+    try {
+      keyset.followProved();
+      besideRequest(publicHalf::follow);
+      failures.putAll(requests.destroy(keys, false, by, inquiry));
+      besideRequest(publicHalf::follow);
+      besideRequest(oldGenerations::look); // a fence makes their commands unnecessary
+    } catch (LatchkeyException ex) {
+      keys.forEach(key -> failures.put(key, ex));
     }
+    failures.keySet().removeIf(keyset.metadata()::isErased); // an instance was faster
+    failures.values().stream().distinct().forEach(this::requestFailed);
+    receipts.follow(keyset.metadata());
+    return failures;
   }
 
   private void requestFailed(LatchkeyException ex) {
@@ -697,6 +728,21 @@ public final class KeysetOwner implements Rotator {
   /** The data that is encrypted with the keyset. */
   public KeysetData data() {
     return data;
+  }
+
+  void keepHistoryIn(HistoryRecorder.Target target) {
+ history.keepIn(target);
+}
+
+  /** Reads from the store who has changed the keys. Never throws because of the store. */
+  public KeyHistory history() {
+    return history.read(receipts.in(keyset.inUse().metadata()));
+  }
+
+  /** Stores what would be lost when the process exits. */
+  void beforeExit() {
+    usage.shareLast();
+    history.save();
   }
 
   /** The uses of its keys on all instances. */

@@ -7,6 +7,7 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetDraft;
@@ -18,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ final class KeysetWriter {
   private final FollowedKeyset keyset;
   private final KeysetRepository repository;
   private final Receipts receipts;
+  private final HistoryRecorder history;
   private final RemoteKeys remoteKeys;
   private final boolean rejectCompromised;
   private final long maxDocumentSize;
@@ -46,6 +49,7 @@ final class KeysetWriter {
       FollowedKeyset keyset,
       KeysetRepository repository,
       Receipts receipts,
+      HistoryRecorder history,
       RemoteKeys remoteKeys,
       boolean rejectCompromised,
       long maxDocumentSize,
@@ -53,6 +57,7 @@ final class KeysetWriter {
     this.keyset = keyset;
     this.repository = repository;
     this.receipts = receipts;
+    this.history = history;
     this.remoteKeys = remoteKeys;
     this.rejectCompromised = rejectCompromised;
     this.maxDocumentSize = maxDocumentSize;
@@ -75,17 +80,23 @@ final class KeysetWriter {
    */
   void create(KeysetEditor first, Consumer<KeysetMetadata> created) {
     remoteKeys.completeFirst(first);
+    KeysetDraft draft = first.draft(rejectCompromised);
+    LongFunction<String> by = key -> first.isImported(key) ? KeyHistory.IMPORT : KeyHistory.STARTUP;
     Instant askedAt = clock.instant();
     KeysetReading written;
     try {
-      written = repository.create(keyset.id(), first.draft(rejectCompromised));
+      written = repository.create(keyset.id(), draft);
     } catch (WriteConflictException | StoreUnavailableException ex) {
       // another instance was first, or the write succeeded and only its response was lost
       if (!keyset.open()) {
         throw ex;
       }
+      if (keyset.metadata().operation().equals(draft.metadata().operation())) {
+        history.written(null, keyset.held().snapshot(), by);
+      }
       return;
     }
+    history.written(null, written.snapshot(), by);
     created.accept(written.snapshot().metadata());
     keyset.accept(written, askedAt);
   }
@@ -142,7 +153,7 @@ final class KeysetWriter {
     KeysetDraft draft = next.draft(rejectCompromised);
     Instant askedAt = clock.instant();
     try {
-      keyset.accept(
+      accept(
           storedGeneration == 0
               ? repository.create(keyset.id(), draft, kept)
               : repository.save(keyset.id(), draft, storedGeneration, kept),
@@ -156,11 +167,16 @@ final class KeysetWriter {
         keyset.freezeIfForked(now);
         throw ex;
       }
-      keyset.accept(now, askedAt); // the write succeeded, only its response was lost
+      accept(now, askedAt); // the write succeeded, only its response was lost
     } catch (LatchkeyException ex) {
       refusedWrite = keyset.frozen() == null;
       throw ex;
     }
+  }
+
+  private void accept(KeysetReading written, Instant askedAt) {
+    history.written(keyset.metadata(), written.snapshot());
+    keyset.accept(written, askedAt);
   }
 
   /** Whether the store or the KMS has refused a write since the last call. */

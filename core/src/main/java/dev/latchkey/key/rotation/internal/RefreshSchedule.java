@@ -179,7 +179,7 @@ public final class RefreshSchedule {
           }
           return next;
         },
-        keyset.usage()::shareLast);
+        keyset::beforeExit);
   }
 
   private Runnable inTheBackground(KeysetOwner keyset) {

@@ -201,6 +201,13 @@ final class RotationEvents {
     listener.accept(new KeyDestroyed(keyset, key.id(), destruction.by(), destruction.receipt()));
   }
 
+  void historyUnsaved(LatchkeyException ex) {
+    logger.warn(
+        "Keyset {}: its keys have changed, but its history lacks that. {}",
+        keyset.name(),
+        text(ex));
+  }
+
   void receiptsRemain(LatchkeyException ex) {
     logger.warn(
         "Keyset {}: receipts of destroyed keys stay in its document, which grows with"

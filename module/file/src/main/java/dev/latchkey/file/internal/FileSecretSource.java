@@ -123,7 +123,7 @@ final class FileSecretSource implements SecretSource {
   }
 
   private static SecretValue value(String path, Secret secret) {
-    return SecretValue.keyValue(path, secret.fields(), secret.version());
+    return SecretValue.keyValue(path, secret.fields(), secret.version(), secret.createdAt(), true);
   }
 
   private LatchkeyException versionMissing(

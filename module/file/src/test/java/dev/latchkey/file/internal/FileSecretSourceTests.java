@@ -6,6 +6,8 @@ import dev.latchkey.secret.SecretSource;
 import dev.latchkey.test.VersionedSecretSourceContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,17 @@ class FileSecretSourceTests extends VersionedSecretSourceContract {
     assertThat(source().howToWrite("database/creds/orders", "password", true))
         .as("only an engine of Vault can")
         .isEmpty();
+  }
+
+  @Test
+  void returnsWhenEachVersionWasWritten() {
+    source().write(path, Map.of("password", "one"), 0);
+    Instant first = source().read(path, null).orElseThrow().changedAt().orElseThrow();
+    source().write(path, Map.of("password", "two"), 1);
+
+    assertThat(source().read(path, "1").orElseThrow().changedAt()).contains(first);
+    assertThat(source().read(path, null).orElseThrow().changedAt().orElseThrow())
+        .isAfterOrEqualTo(first);
   }
 
   @Override

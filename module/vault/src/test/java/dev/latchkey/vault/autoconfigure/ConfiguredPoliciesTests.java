@@ -48,6 +48,7 @@ class ConfiguredPoliciesTests {
             path "team/kv/data/latchkey/shop/orders.usage" { capabilities = ["create", "read", "update"] }
             path "team/kv/data/latchkey/shop/orders.receipts" { capabilities = ["create", "read", "update"] }
             path "team/kv/data/latchkey/shop/orders.references" { capabilities = ["create", "read", "update"] }
+            path "team/kv/data/latchkey/shop/orders.history" { capabilities = ["create", "read", "update"] }
             path "team/kv/metadata/latchkey/shop/orders" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.orders" { capabilities = ["update"] }
             path "transit/decrypt/latchkey.shop.orders" { capabilities = ["update"] }
@@ -56,6 +57,7 @@ class ConfiguredPoliciesTests {
             path "team/kv/data/latchkey/shop/receipts.usage" { capabilities = ["read", "update"] }
             path "team/kv/data/latchkey/shop/receipts.receipts" { capabilities = ["read", "update"] }
             path "team/kv/data/latchkey/shop/receipts.references" { capabilities = ["create", "read", "update"] }
+            path "team/kv/data/latchkey/shop/receipts.history" { capabilities = ["create", "read", "update"] }
             path "team/kv/data/latchkey/shop/receipts.public" { capabilities = ["read", "update"] }
             path "team/kv/metadata/latchkey/shop/receipts" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.receipts" { capabilities = ["update"] }

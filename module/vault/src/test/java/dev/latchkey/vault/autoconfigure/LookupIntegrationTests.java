@@ -3,9 +3,15 @@ package dev.latchkey.vault.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.internal.SecretLookups;
+import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import java.net.http.HttpResponse;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -52,6 +58,22 @@ class LookupIntegrationTests {
       assertThat(context.getEnvironment().getProperty("app.old")).isEqualTo("${x} #{1+1} \\");
       assertThat(context.getEnvironment().getProperty("app.port")).isEqualTo("5433");
       assertThat(context.getEnvironment().getProperty("app.none")).isEqualTo("fallback");
+    }
+  }
+
+  @Test
+  void showsWhenTheVersionOfALookupWasWritten() {
+    write("db", Map.of("password", "x"));
+    String written = server.get(mount + "/data/db").at("/data/metadata/created_time").asString();
+    SecretReference password = SecretReference.parse("vault@" + mount + "/db#password");
+
+    try (ConfigurableApplicationContext context = run("--app.password=${" + password + "}")) {
+      SecretLookups lookups =
+          new SecretLookups(
+              context.getBean(Backend.class).secrets(), new SecureRandom(), Clock.systemUTC());
+      assertThat(lookups.get(password)).isEqualTo("x");
+      assertThat(lookups.status("app.password", password).orElseThrow().changedAt())
+          .isEqualTo(OffsetDateTime.parse(written).toInstant());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.vault.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.PublicKeySign;
 import com.google.crypto.tink.PublicKeyVerify;
@@ -147,6 +148,7 @@ final class VaultPolicyIntegrationTests {
                     line ->
                         !isForProof(line)
                             && !line.contains(".references")
+                            && !line.contains(".history")
                             && !line.contains("/.changes"))
                 .toList())
         .noneMatch(line -> line.contains("create"))
@@ -159,6 +161,19 @@ final class VaultPolicyIntegrationTests {
     String older = place.policies(true).application().replaceAll(".*\\.references.*\n", "");
 
     assertThat(place.failure(place.token(older), place::rotateWithoutNames)).isNull();
+  }
+
+  @Test
+  void rotatesAndNotesTheMissingLineUnderAPolicyWithoutHistory() {
+    Place place = new Place();
+    String printed = place.policies(true).application();
+    String policy = server.policy(printed.replaceAll(".*\\.history.*\n", ""));
+    Runnable update = () -> server.post("sys/policies/acl/" + policy, Map.of("policy", printed));
+
+    assertThat(place.failure(server.token(policy), it -> place.rotateWithoutHistory(it, update)))
+        .isNull();
+    assertThat(place.policies(true).requiredRules())
+        .noneMatch(it -> it.path().endsWith(".history"));
   }
 
   @Test
@@ -233,6 +248,7 @@ final class VaultPolicyIntegrationTests {
             path "secret/data/latchkey/shop/orders.usage" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/orders.receipts" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/orders.references" { capabilities = ["create", "read", "update"] }
+            path "secret/data/latchkey/shop/orders.history" { capabilities = ["create", "read", "update"] }
             path "secret/metadata/latchkey/shop/orders" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.orders" { capabilities = ["update"] }
             path "transit/decrypt/latchkey.shop.orders" { capabilities = ["update"] }
@@ -241,6 +257,7 @@ final class VaultPolicyIntegrationTests {
             path "secret/data/latchkey/shop/receipts.usage" { capabilities = ["read", "update"] }
             path "secret/data/latchkey/shop/receipts.receipts" { capabilities = ["read", "update"] }
             path "secret/data/latchkey/shop/receipts.references" { capabilities = ["create", "read", "update"] }
+            path "secret/data/latchkey/shop/receipts.history" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/receipts.public" { capabilities = ["read", "update"] }
             path "secret/metadata/latchkey/shop/receipts" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.receipts" { capabilities = ["update"] }
@@ -409,6 +426,7 @@ final class VaultPolicyIntegrationTests {
     private @Nullable Throwable failureOfOwner(String policy, String create) {
       String token = token(policy);
       server.delete(namespace + mount + "/metadata/latchkey/shop/receipts.references");
+      server.delete(namespace + mount + "/metadata/latchkey/shop/receipts.history");
       for (int start = 0; start < 2; start++) {
         Throwable failure =
             failure(token, this::rotate, "latchkey.keysets.receipts.create=" + create);
@@ -433,12 +451,47 @@ final class VaultPolicyIntegrationTests {
       receipts.perform(KeyAction.ROTATE, null, true, "unknown");
       assertThat(receipts.status().problem()).isNull();
       assertThatPollsShowTheLastWrite(context.getBean(Backend.class).keysets());
+      assertThatTheHistoryShowsTheRotation(receipts);
       sign(context);
       assertThat(receipts.usage().share()).isTrue();
       fileReceipt(context.getBean(Backend.class));
       receipts.data().add(ReferenceSource.ofBean("bean" + signatures.size(), (keyset, key) -> 0));
       receipts.data().follow();
       assertThat(receipts.status().dataProblems()).noneMatch(text -> text.contains("denied"));
+    }
+
+    private void assertThatTheHistoryShowsTheRotation(KeysetOwner keyset) {
+      await()
+          .until(
+              () ->
+                  keyset.history().note() != null
+                      || keyset.history().changes().getLast().by().equals("unknown"));
+      assertThat(keyset.history().note()).isNull();
+    }
+
+    /** Rotates under a policy without the rule for the history, until an operator adds it. */
+    private void rotateWithoutHistory(AssertableApplicationContext context, Runnable updatePolicy) {
+      KeysetOwner receipts = context.getBean(RotationService.class).owned("receipts").orElseThrow();
+      receipts.perform(KeyAction.ROTATE, null, true, "alice");
+
+      assertThat(receipts.problems()).isEmpty();
+      assertThat(receipts.history().changes())
+          .isNotEmpty()
+          .allMatch(it -> it.by().equals("not recorded"));
+      assertThat(receipts.history().note())
+          .contains(
+              "path \"%s/data/latchkey/shop/receipts.history\" { capabilities = [\"create\", \"read\", \"update\"] }"
+                  .formatted(mount));
+
+      updatePolicy.run();
+      receipts.perform(KeyAction.ROTATE, null, true, "unknown");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(receipts.history().changes())
+                      .map(it -> it.by())
+                      .containsOnly("the first startup", "alice", "unknown"));
+      assertThat(receipts.history().note()).isNull();
     }
 
     /** Rotates under a policy without the rule for the names of data. */

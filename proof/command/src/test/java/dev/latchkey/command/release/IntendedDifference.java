@@ -19,7 +19,11 @@ record IntendedDifference(String reason, Predicate<SeededProject> projects, List
           new IntendedDifference(
               PLACE_OF_KEYS,
               _ -> true,
-              List.of("\\+ property of .*: latchkey\\.store\\.create-keys-at=.*")));
+              List.of("\\+ property of .*: latchkey\\.store\\.create-keys-at=.*")),
+          new IntendedDifference(
+              "the policy has a line for the history of keys",
+              _ -> true,
+              List.of("\\+ \\w+ prod prints: path \".*/orders\\.history\" .*")));
 
   /** The differences of the Maven goals, whose lines name one of the {@link MavenBuilds}. */
   static final List<IntendedDifference> OF_GOALS =

@@ -16,6 +16,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.rotation.KeyAction;
@@ -282,7 +283,7 @@ public record RotationPlanner(
               Action.DESTROY,
               key,
               require(key.since()).plus(policy.destroyAfter()),
-              editor -> editor.askForDestruction(key.id(), "rotation.destroy-after")));
+              editor -> editor.askForDestruction(key.id(), KeyHistory.DESTROY_AFTER)));
     }
     return Optional.empty();
   }

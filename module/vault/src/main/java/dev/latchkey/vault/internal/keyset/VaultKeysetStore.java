@@ -46,6 +46,8 @@ public final class VaultKeysetStore implements ListingKeysetStore {
           "Delete it, and counting starts again: `%1$s`.",
           ".receipts",
           "Delete it to start a new list: `%1$s`.",
+          ".history",
+          "Delete it to start a new history: `%1$s`.",
           ".backup",
           "Delete it, and back up again: `%1$s`.",
           ".public",
@@ -78,7 +80,7 @@ public final class VaultKeysetStore implements ListingKeysetStore {
             connection,
             mount,
             ResponseLimit.DOCUMENT,
-            it -> it.endsWith(".references") || it.endsWith(".backup"));
+            it -> it.endsWith(".references") || it.endsWith(".backup") || it.endsWith(".history"));
     this.changes = new DocumentChanges(connection, mount, path, values);
   }
 

@@ -67,10 +67,12 @@ public record Policies(
     return text(lines -> lines.addAll(applicationRules()));
   }
 
-  /** What an application requires. It can also poll its keysets one by one. */
+  /** What an application requires. It can also poll its keysets one by one, and keep no history. */
   public List<PolicyLine> requiredRules() {
+    List<PolicyLine> histories = keysets.stream().map(this::history).toList();
     return applicationRules().stream()
         .filter(line -> !DocumentChanges.isListing(line) && !DocumentChanges.isMarking(line))
+        .filter(line -> !histories.contains(line))
         .toList();
   }
 
@@ -154,6 +156,7 @@ public record Policies(
       lines.add(PolicyLine.allowing(document(keyset) + ".usage", document));
       lines.add(PolicyLine.allowing(document(keyset) + ".receipts", document));
       lines.add(PolicyLine.allowing(document(keyset) + ".references", "create", "read", "update"));
+      lines.add(history(keyset));
       if (keyset.publicKeys()) {
         lines.add(PolicyLine.allowing(publicHalf(keyset), document));
       }
@@ -247,6 +250,10 @@ public record Policies(
 
   private String document(Keyset keyset) {
     return kv("data", keyset);
+  }
+
+  private PolicyLine history(Keyset keyset) {
+    return PolicyLine.allowing(document(keyset) + ".history", "create", "read", "update");
   }
 
   private String publicHalf(Keyset keyset) {
