@@ -28,12 +28,12 @@ final class HistoryRecorder {
   private static final Duration READ_WAIT = Duration.ofSeconds(5);
 
   private final KeysetId keyset;
-  
+
   private final RotationEvents events;
   private final Queue<KeyChanges> unsaved = new LinkedBlockingQueue<>(KeyHistories.KEPT);
   private String requester = KeyHistory.SCHEDULE;
   private volatile @Nullable Target target;
-private volatile boolean isDue;
+  private volatile boolean isDue;
   private volatile @Nullable LatchkeyException writeFailure;
   private volatile List<KeyHistory.Change> known = List.of();
 
@@ -71,7 +71,8 @@ private volatile boolean isDue;
   /** Saves new changes, and those that an outage has held back. A refusal waits for a new one. */
   void saveIfDue() {
     Target in = target;
- if (in != null && isDue) { var _ = in.calls().attempt(WRITE_WAIT, this::save);
+    if (in != null && isDue) {
+      var _ = in.calls().attempt(WRITE_WAIT, this::save);
     }
   }
 
@@ -80,7 +81,7 @@ private volatile boolean isDue;
     isDue = false;
     List<KeyChanges> writes = List.copyOf(unsaved);
     Target in = target;
- if (in == null || writes.isEmpty()) {
+    if (in == null || writes.isEmpty()) {
       return;
     }
     try {
@@ -102,7 +103,12 @@ private volatile boolean isDue;
   /** Reads the history. If that fails, shows what was read before. */
   KeyHistory read(KeysetMetadata keys) {
     Target in = target;
- LatchkeyException failure = in == null ? null : in.calls().attempt(READ_WAIT, () -> known = in.histories().load(keyset)).orElse(writeFailure);
+    LatchkeyException failure =
+        in == null
+            ? null
+            : in.calls()
+                .attempt(READ_WAIT, () -> known = in.histories().load(keyset))
+                .orElse(writeFailure);
     return KeyHistory.of(keys, known, failure);
   }
 }

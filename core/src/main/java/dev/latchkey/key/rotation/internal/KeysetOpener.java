@@ -87,7 +87,8 @@ public record KeysetOpener(
             definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
             store::type,
             documents::poll);
-    HistoryRecorder.Target history = new HistoryRecorder.Target(new KeyHistories(store.keysets()), new OptionalCalls());
+    HistoryRecorder.Target history =
+        new HistoryRecorder.Target(new KeyHistories(store.keysets()), new OptionalCalls());
     rotation.owners().forEach(each -> each.keepHistoryIn(history));
     Set<String> waiting =
         definitions.stream()

@@ -113,8 +113,7 @@ public final class KeysetOwner implements Rotator {
     KeysetErasure erasure =
         new KeysetErasure(documents.keysets(), keyEncryptionKeys, keyset::requireNoFork);
     receipts = new Receipts(definition, documents.receipts(), events);
-    history =
-        new HistoryRecorder(definition.id(), events);
+    history = new HistoryRecorder(definition.id(), events);
     PromotionRule rule =
         new PromotionRule(
             definition.id(),
@@ -731,8 +730,8 @@ public final class KeysetOwner implements Rotator {
   }
 
   void keepHistoryIn(HistoryRecorder.Target target) {
- history.keepIn(target);
-}
+    history.keepIn(target);
+  }
 
   /** Reads from the store who has changed the keys. Never throws because of the store. */
   public KeyHistory history() {
