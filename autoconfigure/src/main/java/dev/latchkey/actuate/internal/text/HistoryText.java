@@ -1,11 +1,11 @@
 package dev.latchkey.actuate.internal.text;
 
-import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.document.internal.KeyHistory;
 import dev.latchkey.key.document.internal.KeyHistory.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ public final class HistoryText {
   }
 
   public static String state(Change change) {
-    return PageText.word(RotationDescriptor.kebab(change.state()));
+    return PageText.word(change.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
   /** Says why a history has gaps, if it has any or may get some. */
