@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -342,8 +344,11 @@ class MisreadColumnsIntegrationTests {
     writeWithOwnKeys(mysql("misread_index"), "varbinary(21)");
   }
 
-  @Test
-  void refusesTheFirstUniqueValueIfOtherKeysHaveFilledTheTableSinceStartup() {
+  /** With one connection, no probe can run while a write waits for it. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10})
+  void refusesTheFirstUniqueValueIfOtherKeysHaveFilledTheTableSinceStartup(int connections) {
+    String pool = "spring.datasource.hikari.maximum-pool-size=" + connections;
     Schema schema =
         Database.POSTGRESQL
             .create()
@@ -354,15 +359,17 @@ class MisreadColumnsIntegrationTests {
 
     run(
         Application.version(schema, keys.resolve("second"), Account.class)
-            .withPropertyValues(noCounts),
+            .withPropertyValues(noCounts, pool),
         second ->
             run(
-                version(schema, Account.class).withPropertyValues(noCounts),
+                version(schema, Account.class).withPropertyValues(noCounts, pool),
                 first -> {
                   first.save(Account.of(1, 1, "ann@x"));
 
-                  assertThat(refusal(() -> second.save(Account.of(2, 1, "ann@x"))))
-                      .hasMessageContaining("Account.email cannot be saved");
+                  assertThat(
+                          List.of(2L, 4L, 5L).parallelStream()
+                              .map(id -> refusal(() -> second.save(Account.of(id, 1, "ann@x")))))
+                      .allMatch(it -> it.getMessage().contains("Account.email cannot be saved"));
                   first.save(Account.of(3, 1, "bob@x"));
                 }));
   }

@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups;
 import dev.latchkey.fields.internal.watch.SearchRule.Effect;
+import dev.latchkey.follow.internal.Following;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -10,12 +11,14 @@ import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -73,6 +76,9 @@ final class IndexCoverage {
 
   private static final Gap NONE = new Gap(SomeRows.NONE, Effect.MISSES_FEW);
 
+  /** A write holds a connection while it waits, and the probe may need that very connection. */
+  private static final Duration WAIT_OF_FIRST_WRITE = Duration.ofMillis(200);
+
   private final Index index;
   private final KeysetRegistry registry;
   private final Executor background;
@@ -82,6 +88,8 @@ final class IndexCoverage {
   private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
   private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
   private final Set<Optional<String>> written = ConcurrentHashMap.newKeySet();
+  private final Map<Optional<String>, CompletableFuture<@Nullable Void>> secondProbes =
+      new ConcurrentHashMap<>();
   private final Set<Optional<String>> withPlaintext = ConcurrentHashMap.newKeySet();
 
   /** For each tenant that was examined since the last run, whether it may have such rows. */
@@ -154,17 +162,30 @@ final class IndexCoverage {
    * Returns whether more encrypted rows than strays have no usable index. Sends no query, but may
    * wait briefly for the first probe.
    *
-   * @param isUnique whether the first write probes again. An application with other keys may have
-   *     filled a table that was empty at startup
+   * @param isUnique whether to assume such rows until the second probe has ended
    */
   boolean lacksManyRows(Optional<String> tenant, boolean isUnique) {
     if (!answered.contains(tenant)) {
       probeOf(tenant).await(false);
-    } else if (isUnique && written.add(tenant)) {
-      new ProbeAttempts(() -> probeOtherKeys(tenant), background, clock).await(false);
+    } else if (isUnique && !hasProbedAgain(tenant)) {
+      return true;
     }
     return gapsOf(tenant).stream()
         .anyMatch(gap -> gap.effect != Effect.MISSES_FEW || gap.rows.count() > SomeRows.NAMED);
+  }
+
+  /**
+   * Probes again at the first write, since an application with other keys may have filled a table
+   * that was empty. If a count has seen rows of our keys, that application sees them too.
+   */
+  private boolean hasProbedAgain(Optional<String> tenant) {
+    CompletableFuture<@Nullable Void> probe =
+        secondProbes.computeIfAbsent(
+            tenant, it -> CompletableFuture.runAsync(() -> probeOtherKeys(it), background));
+    if (!probe.isDone() && written.add(tenant)) {
+      Following.await(WAIT_OF_FIRST_WRITE, Stream.of(probe));
+    }
+    return probe.isDone();
   }
 
   /** One query that may read the table costs less than a search before every write. */
@@ -379,6 +400,9 @@ final class IndexCoverage {
     long run = runs.get();
     if (!isCurrent.getAsBoolean()) {
       return;
+    }
+    if (share.tally().sound() > 0) {
+      secondProbes.put(tenant(share.rows()), CompletableFuture.completedFuture(null));
     }
     SomeRows missed = share.tally().unusable();
     if (share.hasEnded()

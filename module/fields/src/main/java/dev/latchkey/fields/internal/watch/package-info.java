@@ -72,7 +72,8 @@
  *
  * <p>{@link FirstDeployment} refuses a unique key that would compare ciphertexts. {@link
  * UnguardedKeys} decides whether a write has to look for a duplicate itself, from the same probes
- * and counts that searches use. The first write of a unique value also waits for a probe.
+ * and counts that searches use. The first write to a table that may have been empty starts a second
+ * probe. Until that has ended, writes look for rows of other keys themselves.
  *
  * <h2>Next columns</h2>
  *
