@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.ReadBack;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -27,11 +28,15 @@ import org.slf4j.LoggerFactory;
  * @param encrypts whether plaintext is replaced; false if other SQL relies on reading it
  * @param mayKeep whether the SQL can leave or store what the application has written
  */
-record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep) {
+record AssignedColumn(ColumnGuard guard, boolean encrypts, boolean mayKeep) {
 
   private static final String NO_TRANSACTION = "25P01";
 
   private static final Logger logger = LoggerFactory.getLogger(AssignedColumn.class);
+
+  AttributeColumn column() {
+    return guard.column();
+  }
 
   /** Encrypts and indexes the value of a row, in the transaction that has just written it. */
   void complete(ReadBack.Key key, SharedSessionContractImplementor session) throws SQLException {
@@ -40,8 +45,8 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
     String query =
         "select %s from %s%s%s"
             .formatted(
-                column.columns().collect(joining(", ")),
-                column.table(),
+                column().columns().collect(joining(", ")),
+                column().table(),
                 where(key),
                 Sessions.locksToRead(session) ? " for update" : "");
     Map<String, @Nullable Object> changes;
@@ -57,9 +62,9 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
     logger.warn(
         "{} keeps the plaintext that SQL has assigned, because a constraint of {} rejects its"
             + " ciphertext or index. In @SQLDelete, assign null or a short value that differs for each row",
-        column.declared().attribute(),
-        column.table());
-    AttributeColumn.Index index = column.index();
+        column().declared().attribute(),
+        column().table());
+    AttributeColumn.Index index = column().index();
     if (index != null) { // the erased value must not find the row
       var _ = updateUnlessRejected(new LinkedHashMap<>(index.toStore(null)), key, session);
     }
@@ -129,7 +134,7 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
       throws SQLException {
     String statement =
         "update %s set %s = ?%s"
-            .formatted(column.table(), String.join(" = ?, ", changes.keySet()), where(key));
+            .formatted(column().table(), String.join(" = ?, ", changes.keySet()), where(key));
     try (PreparedStatement update = connection.prepareStatement(statement)) {
       int position = 1;
       for (Object value : changes.values()) {
@@ -144,10 +149,10 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
   /** The new values of the column and of its index, by their names. */
   private Map<String, @Nullable Object> changes(ResultSet row) throws SQLException {
     Map<String, @Nullable Object> changes = new LinkedHashMap<>();
-    byte[] stored = column.stored(row);
+    byte[] stored = column().stored(row);
     Object value = null;
-    if (stored != null && !column.declared().cipher().standsForNull(stored)) {
-      ValueCipher<Object> cipher = column.cipher(row);
+    if (stored != null && !column().declared().cipher().standsForNull(stored)) {
+      ValueCipher<Object> cipher = column().cipher(row);
       // a former converter reads only its own text, and never what SQL has assigned
       if (!mayKeep || cipher.former() == null || read(stored, cipher) == null) {
         cipher = cipher.acceptingPlaintext();
@@ -156,13 +161,13 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
       if (value != null
           && encrypts
           && !cipher.writesPlaintext()
-          && cipher.isPlaintext(stored, column.form())) {
+          && cipher.isPlaintext(stored, column().form())) {
         changes.put(
-            column.name(),
-            column.form() == StoredForm.TEXT ? cipher.toText(value) : cipher.toBytes(value));
+            column().name(),
+            column().form() == StoredForm.TEXT ? cipher.toText(value) : cipher.toBytes(value));
       }
     }
-    AttributeColumn.Index index = column.index();
+    AttributeColumn.Index index = column().index();
     if (index != null) {
       changes.putAll(index.toStore(value));
     }
@@ -175,7 +180,7 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
    */
   private @Nullable Object read(byte[] stored, ValueCipher<Object> cipher) {
     try {
-      return cipher.read(stored, column.form());
+      return cipher.read(stored, column().form());
     } catch (IllegalStateException | IllegalArgumentException ex) {
       return null;
     }

@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.syntax.Assignments;
 import dev.latchkey.sql.internal.syntax.Sql;
@@ -31,10 +32,13 @@ final class CustomStatements {
   private final Map<String, List<AssignedColumn>> inserted = new HashMap<>();
   private final Map<String, List<AssignedColumn>> updated = new HashMap<>();
   private final Map<String, List<AssignedColumn>> deleted = new HashMap<>();
+  private final SessionWrites sessions;
 
-  CustomStatements(Metadata metadata, MappedTables tables) {
+  CustomStatements(Metadata metadata, GuardedTables tables, SessionWrites sessions) {
+    this.sessions = sessions;
     for (PersistentClass entity : metadata.getEntityBindings()) {
-      for (AttributeColumn column : tables.writtenBy(entity)) {
+      for (ColumnGuard guard : tables.writtenBy(entity)) {
+        AttributeColumn column = guard.column();
         String name = SqlName.of(column.name()).name();
         boolean isIndexed = column.index() != null;
         // other than a delete, these statements can only keep or clear a ciphertext
@@ -42,13 +46,13 @@ final class CustomStatements {
             && !assigned(
                     name, entity, PersistentClass::getCustomSQLInsert, Join::getCustomSQLInsert)
                 .isEmpty()) {
-          add(inserted, entity, new AssignedColumn(column, false, /* mayKeep= */ true));
+          add(inserted, entity, new AssignedColumn(guard, false, /* mayKeep= */ true));
         }
         if (isIndexed
             && !assigned(
                     name, entity, PersistentClass::getCustomSQLUpdate, Join::getCustomSQLUpdate)
                 .isEmpty()) {
-          add(updated, entity, new AssignedColumn(column, false, /* mayKeep= */ true));
+          add(updated, entity, new AssignedColumn(guard, false, /* mayKeep= */ true));
         }
         List<Sql> onDelete =
             assigned(name, entity, PersistentClass::getCustomSQLDelete, Join::getCustomSQLDelete);
@@ -57,7 +61,7 @@ final class CustomStatements {
               deleted,
               entity,
               new AssignedColumn(
-                  column,
+                  guard,
                   !SqlFragments.expectsPlaintext(metadata, name),
                   onDelete.stream().anyMatch(value -> value.names(name))));
         }
@@ -102,7 +106,7 @@ final class CustomStatements {
     }
   }
 
-  private static void complete(
+  private void complete(
       Map<String, List<AssignedColumn>> all, AbstractDatabaseOperationEvent event) {
     SharedSessionContractImplementor session = event.getSession();
     for (AssignedColumn each : all.getOrDefault(event.getPersister().getEntityName(), List.of())) {
@@ -110,6 +114,7 @@ final class CustomStatements {
       for (TableDetails table : event.getPersister().getTableMappings()) {
         if (table.getTableName().equals(each.column().table())) {
           try {
+            each.guard().fitPadding(sessions.after(session));
             each.complete(WrittenRows.key(table, event.getId(), session), session);
           } catch (SQLException ex) {
             throw SessionWrites.failed("Cannot encrypt and index " + each.column(), ex, session);

@@ -90,17 +90,17 @@ public final class EncryptedEntities implements Integrator {
         factory.getServiceRegistry().requireService(EventListenerRegistry.class);
     rows.opening().register(listeners);
     NaturalIds.replaceIn(metadata, listeners);
-    new CustomStatements(metadata, mapped).register(listeners);
+    EncryptedColumns.InDatabase columns =
+        attributes.factories().columns().in(FactoryDataSource.of(factory));
+    GuardedTables watched = new GuardedTables(mapped, columns);
+    SessionWrites sessions = new SessionWrites();
+    new CustomStatements(metadata, watched, sessions).register(listeners);
     BeforeWriting steps = new BeforeWriting();
     new GeneratedValues().register(listeners);
     if (mapped.readable().stream().anyMatch(column -> column.index() != null)) {
       new IndexWriter().register(steps, listeners);
     }
     steps.add(rows);
-    EncryptedColumns.InDatabase columns =
-        attributes.factories().columns().in(FactoryDataSource.of(factory));
-    GuardedTables watched = new GuardedTables(mapped, columns);
-    SessionWrites sessions = new SessionWrites();
     WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);
     DuplicateGuard duplicates = new DuplicateGuard(columns.indexedTables());

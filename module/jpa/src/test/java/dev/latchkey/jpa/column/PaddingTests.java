@@ -12,6 +12,8 @@ import dev.latchkey.jpa.Application;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import org.hibernate.Session;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.annotations.SQLDelete;
 import org.hibernate.cfg.MultiTenancySettings;
 import org.hibernate.context.spi.TenantSchemaMapper;
 import org.hibernate.type.SqlTypes;
@@ -181,6 +184,35 @@ class PaddingTests {
     assertThat(schema.text("select distinct length(diagnosis) from narrow.patient"))
         .isEqualTo("59");
     assertThat(schema.text("select distinct length(diagnosis) from wide.patient")).isEqualTo("87");
+  }
+
+  @Entity(name = "referral")
+  @SQLDelete(sql = "update referral set diagnosis = 'FLU' where id = ?")
+  static class Referral {
+    @Id long id;
+
+    @Enumerated(EnumType.STRING)
+    @Encrypted("customers")
+    Diagnosis diagnosis;
+  }
+
+  @Test
+  void padsWhatADeleteAssignsAsFarAsTheColumnAllows() {
+    Schema schema =
+        Database.H2
+            .create()
+            .execute(
+                "create table referral (id bigint primary key, diagnosis varchar(60))",
+                "insert into referral values (1, null)");
+
+    run(
+        version(schema, keys, Referral.class),
+        application -> {
+          application.inTransaction(session -> session.remove(session.find(Referral.class, 1L)));
+
+          assertThat(schema.text("select diagnosis from referral")).startsWith("lk:").hasSize(59);
+          assertThat(application.find(Referral.class, 1L).diagnosis).isEqualTo(Diagnosis.FLU);
+        });
   }
 
   private static void saveAs(Object tenant, Patient patient, Application application) {

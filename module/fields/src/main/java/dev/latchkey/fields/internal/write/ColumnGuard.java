@@ -60,6 +60,13 @@ public final class ColumnGuard {
     require(facts -> facts.objectionTo(value, column.declared().cipher(), readsBack), writer);
   }
 
+  /** Fits the padding into the column, for a value that is written without {@link #require}. */
+  public void fitPadding(Writer writer) throws SQLException {
+    if (isEncrypting() && column.declared().cipher().codec().longestConstant() > 0) {
+      memory.facts(writer).fitPadding(column.declared().cipher());
+    }
+  }
+
   /** Fails if an insert that omits the column would store its default, which is not encrypted. */
   public void requireNoDefault(Writer writer) throws SQLException {
     require(WriteFacts::objectionToOmitting, writer);

@@ -39,10 +39,14 @@ record WriteFacts(
    */
   record Type(ColumnShape shape, boolean stores, List<String> dropDefault) {}
 
-  /** Why a value must not be written; null if it may. Fits its padding into the column first. */
-  @Nullable Objection objectionTo(Object value, ValueCipher<Object> cipher, boolean readsBack) {
+  void fitPadding(ValueCipher<Object> cipher) {
     long room = type == null ? ColumnShape.UNLIMITED : type.shape.room();
     cipher.padding().fitInto(column.table(), column.form().longest(room));
+  }
+
+  /** Why a value must not be written; null if it may. Fits its padding into the column first. */
+  @Nullable Objection objectionTo(Object value, ValueCipher<Object> cipher, boolean readsBack) {
+    fitPadding(cipher);
     List<Obstacle> destroying = readsBack && !isReadable ? computing() : destroying();
     if (!destroying.isEmpty()) {
       return new Objection(
