@@ -364,8 +364,8 @@ class AddToScriptTests {
 
   @Test
   void namesAMilestoneThatIsNotReleased() {
-    assertThat(Page.of("CHANGELOG.md").text())
-        .as("next_milestone in add-to follows the last milestone of the changelog")
+    assertThat(Page.of("compatibility/milestones.md").text())
+        .as("next_milestone in add-to follows the last milestone of that page")
         .containsIgnoringWhitespaces(
             "Milestones 1 to %s:".formatted(Long.parseLong(MILESTONE) - 1));
   }

@@ -263,9 +263,11 @@ class DocumentationTests {
   }
 
   @Test
-  void readmeShowsTheProductBeforeTheTwoCommands() throws IOException {
+  void readmeBeginsWithItsCommandsAndThenShowsTheProduct() throws IOException {
     String readme = Page.of("README.md").text();
-    assertThat(readme.substring(0, readme.indexOf("./add-to ")))
+    assertThat(String.join("\n", readme.lines().limit(25).toList()))
+        .containsSubsequence("spring-boot:run", "mvn verify", "./add-to ");
+    assertThat(readme.substring(readme.indexOf("./add-to ")))
         .containsSubsequence("=${vault@", "@RotatingKey(", "rotation-page.png");
     assertThat(readme.lines().filter(line -> line.startsWith("    mvn ")).limit(2))
         .satisfiesExactly(
