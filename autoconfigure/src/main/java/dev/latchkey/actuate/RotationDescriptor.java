@@ -212,7 +212,8 @@ public record RotationDescriptor(
       return of(status, null);
     }
 
-    static Keyset of(KeysetStatus status, @Nullable KeyHistory history) {
+    /** Describes a status. Only Latchkey's own modules should call this method. */
+    public static Keyset of(KeysetStatus status, @Nullable KeyHistory history) {
       return new Keyset(
           status.id().owner(),
           kebab(status.access()),

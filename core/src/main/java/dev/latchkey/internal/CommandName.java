@@ -13,7 +13,7 @@ public final class CommandName {
   /** Advice has a command in quotes, after a colon or a pipe, or on a line of its own. */
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(?m)(?<=[`']|^|^ {2,12}|[:|] )latchkey(?= (?:init|policy|check|database|secret|backup|encrypt-column|audit|migrate)\\b)");
+          "(?m)(?<=[`']|^|^ {2,12}|[:|] )latchkey(?= (?:init|policy|check|status|database|secret|backup|encrypt-column|audit|migrate)\\b)");
 
   private CommandName() {}
 

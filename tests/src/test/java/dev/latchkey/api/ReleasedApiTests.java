@@ -24,7 +24,7 @@ class ReleasedApiTests {
             | RotationEndpoint | RotationEndpointJmxExtension | RotationEndpointWebExtension
             | RotationOperations | RotationDescriptor | SecretDescriptor | KeyAction
             | LatchkeyCommand | AuditCommand | MigrateCommand
-            | BlindIndexes | FieldCiphers | ReencryptionSource
+            | BlindIndexes | FieldCiphers | ReencryptionSource | KeysetsInStore | StoredRun
             | ConditionalOnSecret | LatchkeyStoreProperties | SecretSources | LookupStatus
             | AbsentSecretException | VaultConnectionDetails
             | BaoCluster | TcpProxy | MutableClock | KeysetErasureContract

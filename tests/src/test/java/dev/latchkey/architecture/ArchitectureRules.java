@@ -212,6 +212,9 @@ record ArchitectureRules(String root) {
         room(
             house,
             "command",
+            "action",
+            "actuate",
+            "reencryption",
             "backup",
             "check",
             "internal",

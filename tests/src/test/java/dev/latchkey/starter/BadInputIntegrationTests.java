@@ -540,7 +540,9 @@ class BadInputIntegrationTests {
 
     assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.output())
-        .contains("There is no policy 'consumr'", "Use one of: application, consumer, operator.");
+        .contains(
+            "There is no policy 'consumr'",
+            "Use one of: application, consumer, operator, auditor.");
   }
 
   private void write(String path, Map<String, ?> fields) {

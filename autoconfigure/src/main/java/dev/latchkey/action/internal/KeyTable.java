@@ -14,15 +14,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lays out the keys of keysets as a table, each keyset with its active key first. */
-record KeyTable(Instant now) {
+/**
+ * Lays out the keys of keysets as a table, each keyset with its active key first.
+ *
+ * @param unplanned the names of the keysets whose next rotation is unknown
+ */
+record KeyTable(Instant now, Set<String> unplanned) {
 
   private static final List<String> HEADER =
       List.of("KEYSET", "KEY", "STATE", "SINCE", "ROWS", "NEXT");
+
+  KeyTable(Instant now) {
+    this(now, Set.of());
+  }
 
   /** A row for each key. */
   List<String> lines(Map<String, Keyset> keysets) {
@@ -70,7 +79,9 @@ record KeyTable(Instant now) {
   private List<String> row(String name, List<RotationDescriptor.Key> keys, Keyset keyset) {
     RotationDescriptor.Key key = keys.get(0);
     String id = keys.size() == 1 ? key.id() : keys.size() + " keys";
-    return List.of(name, id, state(key), since(key), rows(keys), next(key, keyset));
+    boolean isUnknown = key.state() == KeyState.ACTIVE && unplanned.contains(name);
+    String next = isUnknown ? "depends on its tables" : next(key, keyset);
+    return List.of(name, id, state(key), since(key), rows(keys), next);
   }
 
   private static String state(RotationDescriptor.Key key) {

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +45,23 @@ final class StatusText {
 
   private final StringBuilder text = new StringBuilder();
   private final List<String> notes = new ArrayList<>();
-  private final RotationOperations operations;
+  private final Supplier<Map<String, Keyset>> allKeysets;
+  private final Function<String, KeysetNotes> notesOf;
   private final PageText page;
   private final String vault;
 
   /** Creates the layout, with the address of Vault for the block of an operator. */
   StatusText(RotationOperations operations, PageText page, String vault) {
-    this.operations = operations;
+    this(() -> operations.status(List.of()).keysets(), operations::notes, page, vault);
+  }
+
+  StatusText(
+      Supplier<Map<String, Keyset>> allKeysets,
+      Function<String, KeysetNotes> notesOf,
+      PageText page,
+      String vault) {
+    this.allKeysets = allKeysets;
+    this.notesOf = notesOf;
     this.page = page;
     this.vault = vault;
   }
@@ -142,7 +153,7 @@ final class StatusText {
   private void histories(Map<String, Keyset> keysets, boolean isSingle) {
     List<KeyHistory> all =
         keysets.keySet().stream()
-            .map(name -> operations.notes(name).history().get())
+            .map(name -> notesOf.apply(name).history().get())
             .filter(it -> !it.changes().isEmpty())
             .toList();
     paragraph();
@@ -152,6 +163,22 @@ final class StatusText {
     } else {
       HistoryText.failures(all.stream()).forEach(this::note);
     }
+  }
+
+  /** The status of stored documents. It has no suggestions, since those depend on counts. */
+  String of(
+      String heading,
+      List<String> facts,
+      List<Problem> problems,
+      KeyTable table,
+      boolean isSingle) {
+    line(heading);
+    facts.forEach(this::note);
+    entries(problems, Map.of());
+    table(table.lines(allKeysets.get()));
+    allKeysets.get().forEach((name, it) -> details(name, it, key -> true));
+    histories(allKeysets.get(), isSingle);
+    return text.toString();
   }
 
   private <T> void named(
@@ -219,7 +246,7 @@ final class StatusText {
   }
 
   private void run(String title, String name, Reencryption run) {
-    RunState state = operations.notes(name).run();
+    RunState state = notesOf.apply(name).run();
     line(title + RunText.line(run, state));
     String command = "Run: " + page.commands().request(name, state.resumption());
     if (state.awaitsInstance() && text.indexOf(command + "\n") < 0) {
@@ -308,8 +335,7 @@ final class StatusText {
   }
 
   private List<DigestEntry> digest(List<Problem> problems, Set<String> advised) {
-    return new ProblemDigest(operations.status(List.of()).keysets(), page)
-        .entries(problems, advised, operations::notes);
+    return new ProblemDigest(allKeysets.get(), page).entries(problems, advised, notesOf);
   }
 
   /** The next step that some columns share. */
@@ -322,7 +348,7 @@ final class StatusText {
 
   private List<Step> steps(String name, List<Problem> problems) {
     Commands commands = page.commands();
-    KeysetNotes keyset = operations.notes(name);
+    KeysetNotes keyset = notesOf.apply(name);
     List<String> offered =
         problems.stream().flatMap(it -> it.remedy().commands().stream()).toList();
     Map<Text, List<ColumnStatus>> bySteps =

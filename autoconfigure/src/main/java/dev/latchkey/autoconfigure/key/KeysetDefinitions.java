@@ -58,13 +58,17 @@ final class KeysetDefinitions {
   }
 
   List<KeysetDefinition> all() {
-    List<KeysetDefinition> definitions =
-        properties.keysets().entrySet().stream()
-            .map(entry -> definition(entry.getKey(), entry.getValue()))
-            .toList();
+    List<KeysetDefinition> definitions = unchecked();
     requireServable(properties.servedJwkSets());
     imports(); // refuses invalid ones
     return definitions;
+  }
+
+  /** Returns the definitions without a check of imports and JWK sets, which only startup uses. */
+  List<KeysetDefinition> unchecked() {
+    return properties.keysets().entrySet().stream()
+        .map(entry -> definition(entry.getKey(), entry.getValue()))
+        .toList();
   }
 
   Map<String, ImportFrom> imports() {

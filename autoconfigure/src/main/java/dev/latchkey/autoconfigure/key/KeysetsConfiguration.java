@@ -156,7 +156,7 @@ final class KeysetsConfiguration {
     return rotation;
   }
 
-  private static KeysetOpener.Limits limits(
+  static KeysetOpener.Limits limits(
       KeysetProperties.Rotation rotation, LatchkeyStoreProperties store) {
     return new KeysetOpener.Limits(
         rotation.maxStaleness(),
@@ -193,7 +193,7 @@ final class KeysetsConfiguration {
         && configured.create() == KeysetProperties.Create.IF_ABSENT;
   }
 
-  private static void requireMinimumGeneration(
+  static void requireMinimumGeneration(
       String name, KeysetStatus status, KeysetProperties.@Nullable Keyset keyset) {
     Long minimum = keyset == null ? null : keyset.minimumGeneration();
     if (minimum != null && status.generation() < minimum) {
@@ -252,17 +252,20 @@ final class KeysetsConfiguration {
         BackupProperties.recipient(environment)
             .ifPresent(
                 key -> {
-                  Remedy backUp =
-                      Remedy.act(
-                              Text.of(
-                                  "Start your backup job, or run this command and keep its file outside of any container."))
-                          .run(List.of(JarCommands.in(environment).backup()));
+                  Remedy backUp = backUp(JarCommands.in(environment));
                   latchkeyRotationService
                       .owners()
                       .forEach(
                           each ->
                               each.watchBackups(backend.getObject().keysets(), key.id(), backUp));
                 });
+  }
+
+  static Remedy backUp(JarCommands commands) {
+    return Remedy.act(
+            Text.of(
+                "Start your backup job, or run this command and keep its file outside of any container."))
+        .run(List.of(commands.backup()));
   }
 
   /** Every bean that counts references to keys is asked before a key is destroyed. */

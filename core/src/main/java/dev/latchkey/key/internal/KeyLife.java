@@ -83,7 +83,7 @@ public final class KeyLife {
    * A key as read from a generation that the store created at {@code createdAt}. Documents keep
    * times in milliseconds.
    */
-  static KeyMetadata complete(KeyMetadata key, Instant createdAt) {
+  public static KeyMetadata complete(KeyMetadata key, Instant createdAt) {
     Map<KeyState, Instant> times = times(key);
     Instant at = createdAt.truncatedTo(ChronoUnit.MILLIS);
     times.putIfAbsent(KeyState.PENDING, at);

@@ -44,14 +44,21 @@ public record KeysetDraft(
    * @param generation the generation that it was read as
    */
   public Optional<String> contradiction(KeysetId keyset, long generation) {
+    Set<Long> described = new HashSet<>();
+    metadata.keys().stream()
+        .filter(key -> key.state() != KeyState.DESTROYED)
+        .forEach(key -> described.add(key.id()));
+    return contradictionIn(metadata, keyset, generation)
+        .or(() -> Optional.of("describes other keys than it holds").filter(_ -> !holds(described)));
+  }
+
+  /** Finds a {@linkplain #contradiction contradiction} that the metadata alone shows. */
+  public static Optional<String> contradictionIn(
+      KeysetMetadata metadata, KeysetId keyset, long generation) {
     if (!metadata.owner().equals(keyset.owner()) || !metadata.name().equals(keyset.name())) {
       return Optional.of("describes keyset %s/%s".formatted(metadata.owner(), metadata.name()));
     }
-    Set<Long> described = new HashSet<>();
     for (KeyMetadata key : metadata.keys()) {
-      if (key.state() != KeyState.DESTROYED) {
-        described.add(key.id());
-      }
       if (key.publishedAt() == null && key.firstGeneration() != generation) {
         return Optional.of("does not say when key %s was published".formatted(key.id()));
       }
@@ -60,7 +67,7 @@ public record KeysetDraft(
         return Optional.of("has an invalid time for key %s".formatted(key.id()));
       }
     }
-    return holds(described) ? Optional.empty() : Optional.of("describes other keys than it holds");
+    return Optional.empty();
   }
 
   private static boolean isInRange(@Nullable Instant time) {

@@ -42,7 +42,19 @@ final class KeysetLogin implements AutoCloseable {
   /** Fails as {@link ApplicationKeysets#connect} does. */
   void connect(Backend store) {
     ConfigurableEnvironment environment = project.environment();
-    new ApplicationKeysets(environment).connect(store, () -> database(withSecrets(environment)));
+    new ApplicationKeysets(environment)
+        .connect(store, () -> database(withSecrets(environment), null));
+  }
+
+  /**
+   * Connects only to read documents, which needs no KMS.
+   *
+   * @param username replaces that of the application, and is prompted for its password
+   */
+  void connectToRead(Backend store, @Nullable String username) {
+    ConfigurableEnvironment environment = project.environment();
+    new ApplicationKeysets(environment)
+        .connectToRead(store, () -> database(withSecrets(environment), username));
   }
 
   /** Whether the database has refused the login, or did not answer. */
@@ -56,9 +68,9 @@ final class KeysetLogin implements AutoCloseable {
     return environment;
   }
 
-  private DataSource database(ConfigurableEnvironment environment) {
+  private DataSource database(ConfigurableEnvironment environment, @Nullable String username) {
     try {
-      return watched(new ApplicationDatabase(project, console).open(environment, null));
+      return watched(new ApplicationDatabase(project, console).open(environment, username));
     } catch (PlaceholderResolutionException ex) {
       throw new LatchkeyException(
           "spring.datasource refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),

@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
       InitCommand.class,
       PolicyCommand.class,
       CheckCommand.class,
+      StatusCommand.class,
       DatabaseCommand.class,
       SecretCommand.class,
       BackupCommand.class,

@@ -35,7 +35,7 @@ final class PolicyCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "ROLE",
       defaultValue = "application",
-      description = "application (default), consumer, public-consumer or operator.")
+      description = "application (default), consumer, public-consumer, operator or auditor.")
   private String role = "";
 
   @Option(

@@ -32,7 +32,7 @@ class PolicyCommandTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"application", "consumer", "public-consumer", "operator"})
+  @ValueSource(strings = {"application", "consumer", "public-consumer", "operator", "auditor"})
   void printsPolicyOfEveryRole(String role) {
     Run run = Run.of("policy", role, "--project", project);
 

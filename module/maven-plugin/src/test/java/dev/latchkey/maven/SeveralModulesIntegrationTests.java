@@ -79,7 +79,7 @@ class SeveralModulesIntegrationTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"policy", "secret", "backup", "database", "encrypt-column"})
+  @ValueSource(strings = {"policy", "status", "secret", "backup", "database", "encrypt-column"})
   void goalNamesTheModulesWhenThereAreSeveralApplications(String goal) throws Exception {
     application("api", "");
     root("", "core", "web", "api");

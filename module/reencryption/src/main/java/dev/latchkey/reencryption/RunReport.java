@@ -27,7 +27,7 @@ record RunReport(
     LateWriters writers,
     OpenFailures failures) {
 
-  private static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
+  static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
 
   RunState state(@Nullable Stored stored, @Nullable ReencryptionWork work) {
     if (stored == null) {

@@ -12,6 +12,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
@@ -26,6 +27,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -59,9 +61,13 @@ final class KeysetDocument {
 
   private final String location;
 
-  private final Aead keyEncryptionKey;
+  private final Supplier<Aead> keyEncryptionKey;
 
   KeysetDocument(KeysetId keyset, String location, Aead keyEncryptionKey) {
+    this(keyset, location, () -> keyEncryptionKey);
+  }
+
+  KeysetDocument(KeysetId keyset, String location, Supplier<Aead> keyEncryptionKey) {
     this.keyset = keyset;
     this.location = location;
     this.keyEncryptionKey = keyEncryptionKey;
@@ -74,7 +80,7 @@ final class KeysetDocument {
     try {
       keys = serialize(draft);
       byte[] ciphertext =
-          keyEncryptionKey.encrypt(keys, associatedData(format, generation, metadata));
+          keyEncryptionKey.get().encrypt(keys, associatedData(format, generation, metadata));
       return Base64.getEncoder()
           .encodeToString(
               ByteBuffer.allocate(MAGIC.length + 1 + 4 + metadata.length + ciphertext.length)
@@ -102,7 +108,10 @@ final class KeysetDocument {
    */
   KeysetSnapshot open(StoredDocument stored) {
     Envelope envelope = envelope(stored);
-    byte[] plaintext = decrypted(envelope, stored.generation());
+    return open(stored, envelope, decrypted(envelope, stored.generation()));
+  }
+
+  private KeysetSnapshot open(StoredDocument stored, Envelope envelope, byte[] plaintext) {
     byte[] keys = new byte[0];
     try {
       ByteBuffer inner = ByteBuffer.wrap(plaintext);
@@ -113,13 +122,41 @@ final class KeysetDocument {
       keys = take(inner, inner.remaining());
       return snapshot(parse(keys, envelope.format() == MIXED_KEYS, metadata(envelope)), stored);
     } catch (GeneralSecurityException | JacksonException | IllegalArgumentException ex) {
-      throw new NewerFormatException(
-          "%s, generation %s, holds keys that this version of Latchkey cannot read"
-              .formatted(location, stored.generation()));
+      throw unreadable(stored);
     } finally {
       Arrays.fill(keys, (byte) 0);
       Arrays.fill(plaintext, (byte) 0);
     }
+  }
+
+  /** Opens a document, or returns empty if its KMS denies the request or is out of reach. */
+  Optional<KeysetSnapshot> openIfUnwrapped(StoredDocument stored) {
+    Envelope envelope = envelope(stored);
+    byte[] plaintext;
+    try {
+      plaintext = decrypted(envelope, stored.generation());
+    } catch (UnopenedDocumentException | NewerFormatException ex) {
+      throw ex;
+    } catch (LatchkeyException ex) {
+      return Optional.empty();
+    }
+    return Optional.of(open(stored, envelope, plaintext));
+  }
+
+  /** Returns the {@linkplain #claimed claimed} keys, after all checks that need no KMS. */
+  KeysetMetadata unverified(StoredDocument stored) {
+    KeysetMetadata keys = claimed(stored).orElseThrow(() -> unreadable(stored));
+    Optional<String> wrong = KeysetDraft.contradictionIn(keys, keyset, stored.generation());
+    if (wrong.isPresent()) {
+      throw damaged(wrong.get());
+    }
+    return keys.with(key -> KeyLife.complete(key, stored.createdAt()));
+  }
+
+  private NewerFormatException unreadable(StoredDocument stored) {
+    return new NewerFormatException(
+        "%s, generation %s, holds keys that this version of Latchkey cannot read"
+            .formatted(location, stored.generation()));
   }
 
   /** The keys in the clear: {@link MixedKeys} if any is in a KMS, otherwise a Tink keyset. */
@@ -201,9 +238,11 @@ final class KeysetDocument {
 
   private byte[] decrypted(Envelope envelope, long generation) {
     try {
-      return keyEncryptionKey.decrypt(
-          envelope.ciphertext(),
-          associatedData(envelope.format(), generation, envelope.metadata()));
+      return keyEncryptionKey
+          .get()
+          .decrypt(
+              envelope.ciphertext(),
+              associatedData(envelope.format(), generation, envelope.metadata()));
     } catch (GeneralSecurityException ex) {
       throw new UnopenedDocumentException(
           "%s does not open as generation %s of keyset %s".formatted(location, generation, keyset),

@@ -59,6 +59,34 @@ public final class KeysetRepository implements KeysetLoader {
             .filter(it -> it.restores() <= held.metadata().restores());
   }
 
+  /**
+   * Describes the newest generation, even to a caller that cannot unwrap it.
+   *
+   * @throws LatchkeyException if it is damaged, has a newer format, or does not open with its key
+   */
+  public Optional<KeysetDescription> describe(KeysetId keyset) {
+    return store.load(keyset).map(stored -> describe(keyset, stored));
+  }
+
+  private KeysetDescription describe(KeysetId keyset, StoredDocument stored) {
+    KeysetDocument document =
+        new KeysetDocument(keyset, location(keyset), () -> keyEncryptionKeys.forKeyset(keyset));
+    return document
+        .openIfUnwrapped(stored)
+        .map(
+            keys -> KeysetDescription.of(KeysetReading.of(stored, keys, wrappedBy(keyset, stored))))
+        .orElseGet(
+            () ->
+                new KeysetDescription(
+                    document.unverified(stored),
+                    stored.generation(),
+                    null,
+                    stored.readAt(),
+                    stored.content().length(),
+                    stored.provedAt(),
+                    false));
+  }
+
   /** Opens a document that was loaded from the store. */
   public KeysetSnapshot open(KeysetId keyset, StoredDocument stored) {
     return document(keyset).open(stored);

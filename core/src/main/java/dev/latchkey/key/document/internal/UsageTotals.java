@@ -27,6 +27,11 @@ public final class UsageTotals {
     return new UsageTotals(new CompanionDocuments(keysets, "usage"));
   }
 
+  /** Reads the totals by key ID; empty if there is no counter. */
+  public Optional<Map<Long, Long>> load(KeysetId keyset) {
+    return counters.load(keyset).map(Content::protectedCounts);
+  }
+
   /**
    * Adds what one instance counted.
    *

@@ -75,13 +75,21 @@ final class BackupWatch {
   Optional<Problem> problem() {
     BackupRecord record = last;
     LatchkeyException failed = failure;
+    return record == null && failed != null
+        ? Optional.of(BACKUP_OUTDATED.of("the last backup is unknown").because(failed))
+        : problem(record, keyset.metadata(), keyset.storeTime(), recipient, backUp);
+  }
+
+  /** Compares keys with the record of their last backup, which is null if there was none. */
+  static Optional<Problem> problem(
+      @Nullable BackupRecord record,
+      KeysetMetadata keys,
+      Instant storeNow,
+      long recipient,
+      Remedy backUp) {
     if (record == null) {
-      return Optional.of(
-          failed == null
-              ? NOT_BACKED_UP.of("no backup is recorded").with(backUp)
-              : BACKUP_OUTDATED.of("the last backup is unknown").because(failed));
+      return Optional.of(NOT_BACKED_UP.of("no backup is recorded").with(backUp));
     }
-    KeysetMetadata keys = keyset.metadata();
     Set<Long> missing = record.lacks(keys);
     if (!missing.isEmpty()) {
       String ids =
@@ -91,12 +99,13 @@ final class BackupWatch {
               .of("the backup of %s lacks %s", record.createdAt(), Text.detail(ids, "newer keys"))
               .with(backUp));
     }
-    return whyOutdated(record, keys)
+    return whyOutdated(record, keys, storeNow, recipient)
         .map(
             why -> BACKUP_OUTDATED.of("the backup of %s %s", record.createdAt(), why).with(backUp));
   }
 
-  private Optional<String> whyOutdated(BackupRecord record, KeysetMetadata keys) {
+  private static Optional<String> whyOutdated(
+      BackupRecord record, KeysetMetadata keys, Instant storeNow, long recipient) {
     BackupRecord wanted = BackupRecord.of(keys, record.createdAt(), recipient);
     if (record.recipient() != recipient) {
       return Optional.of("is encrypted for another key pair");
@@ -110,7 +119,7 @@ final class BackupWatch {
     return keys.spare()
         .filter(spare -> !record.keys().contains(spare.id()))
         .map(KeyMetadata::promotableFrom)
-        .filter(ready -> !ready.isAfter(keyset.storeTime()))
+        .filter(ready -> !ready.isAfter(storeNow))
         .map(ready -> "lacks the next key, which a rotation can now activate");
   }
 }

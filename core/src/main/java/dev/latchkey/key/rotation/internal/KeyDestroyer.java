@@ -145,7 +145,7 @@ final class KeyDestroyer {
     begun().forEach(key -> open.putIfAbsent(key, notAttempted(key)));
   }
 
-  private static Waiting notAttempted(long key) {
+  static Waiting notAttempted(long key) {
     return new Waiting(new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()));
   }
 

@@ -8,9 +8,11 @@ import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -125,6 +127,10 @@ public record KeysetDefinition(
         origin,
         reencryptsAfterRotation,
         true);
+  }
+
+  PromotionRule promotionRule(KeysetStore store) {
+    return new PromotionRule(id, store, policy.emergencyPropagation(), maxStaleness, reach.drain());
   }
 
   /**

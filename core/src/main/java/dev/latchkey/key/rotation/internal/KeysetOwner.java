@@ -114,13 +114,7 @@ public final class KeysetOwner implements Rotator {
         new KeysetErasure(documents.keysets(), keyEncryptionKeys, keyset::requireNoFork);
     receipts = new Receipts(definition, documents.receipts(), events);
     history = new HistoryRecorder(definition.id(), events);
-    PromotionRule rule =
-        new PromotionRule(
-            definition.id(),
-            documents.keysets(),
-            definition.policy().emergencyPropagation(),
-            definition.maxStaleness(),
-            definition.reach().drain());
+    PromotionRule rule = definition.promotionRule(documents.keysets());
     remoteKeys =
         new RemoteKeys(
             definition.id(),

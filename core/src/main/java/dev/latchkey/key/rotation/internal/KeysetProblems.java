@@ -92,6 +92,11 @@ public final class KeysetProblems {
         : problem;
   }
 
+  /** Returns whether the remedy of a problem is the replacement of the active key. */
+  static boolean needsNewKey(Problem problem) {
+    return List.of(COMPROMISED, USAGE_LIMIT).contains(problem.kind());
+  }
+
   /** Joins problems into the text of {@link KeysetStatus#problem()}. */
   static @Nullable String text(List<Problem> problems) {
     return problems.isEmpty()

@@ -28,6 +28,14 @@ public record ApplicationKeysets(ConfigurableEnvironment environment) {
     if (obstacle.isPresent()) {
       throw obstacle.get();
     }
+    connectToRead(store, database);
+  }
+
+  /** Does the same for a caller that needs the documents, but not their KMS. */
+  public void connectToRead(Backend store, Supplier<DataSource> database) {
+    if (store.type().equals(MissingProviders.STAND_IN)) {
+      throw missingProvider().orElseThrow();
+    }
     for (Connection each : store.connections().all()) {
       if (each instanceof DatabaseConnection table) {
         table.connect(database.get());
@@ -39,6 +47,10 @@ public record ApplicationKeysets(ConfigurableEnvironment environment) {
     if (lacksMasterKey()) {
       return Optional.of(new LatchkeyException("No master key is set", SealedSecrets.SET_KEY));
     }
+    return missingProvider();
+  }
+
+  private Optional<LatchkeyException> missingProvider() {
     return MissingProviders.replacedIn(environment)
         .map(
             setting ->

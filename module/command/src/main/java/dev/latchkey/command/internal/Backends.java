@@ -50,7 +50,7 @@ record Backends(Build build, VaultVariables shell, Advice advice) {
   }
 
   /** The properties that select a store and a KMS, and no other place for secrets. */
-  private static Map<String, Object> only(String store, String kms) {
+  static Map<String, Object> only(String store, String kms) {
     Map<String, Object> properties =
         new HashMap<>(Map.of(StoreChoice.STORE, store, StoreChoice.KMS, kms));
     properties.put(SealedSettings.FILE, "");

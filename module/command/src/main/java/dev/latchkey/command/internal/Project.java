@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.PlaceholderResolutionException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -335,6 +336,24 @@ public final class Project {
             StoreChoice.DIRECTORY,
             embeddedStore(environment()).toString());
     return withLogins(null, each -> backends().open(each, store, create, Role.OPERATOR), notes);
+  }
+
+  /** Opens the application's store for an operator, and its KMS and secrets if that is possible. */
+  public OperatorStore openToRead(Consumer<String> notes) {
+    try {
+      return openAsOperator(notes);
+    } catch (LatchkeyException | PlaceholderResolutionException ex) {
+      StoreChoice store = StoreChoice.in(environment());
+      if (store.isEmbedded()) {
+        throw ex;
+      }
+      String type = store.type();
+      Map<String, Object> only = Backends.only(type, MissingProviders.STAND_IN);
+      return withLogins(
+          type.equals(SecretStore.vault.name()) ? type : SecretStore.file.name(),
+          each -> backends().open(each, only, false, Role.OPERATOR),
+          notes);
+    }
   }
 
   private OperatorStore withLogins(

@@ -27,6 +27,9 @@ public record JdbcPolicies(String table) implements StorePolicies {
     if (access.keysets().stream().anyMatch(it -> isOwn(it) && it.publicKeys())) {
       texts.put("public-consumer", grant("SELECT", table));
     }
+    if (!access.keysets().isEmpty()) {
+      texts.put("auditor", grant("SELECT", table));
+    }
     return texts;
   }
 

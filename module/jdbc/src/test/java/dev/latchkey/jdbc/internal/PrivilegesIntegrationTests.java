@@ -94,7 +94,7 @@ class PrivilegesIntegrationTests {
                 .texts(
                     new Access(
                         List.of(new Keyset(ORDERS, KeysetAccess.OWN, true, true)), List.of())))
-        .containsOnlyKeys("application", "consumer", "public-consumer")
+        .containsOnlyKeys("application", "consumer", "public-consumer", "auditor")
         .containsEntry("consumer", "GRANT SELECT ON security.keys TO <user>;\n");
   }
 }

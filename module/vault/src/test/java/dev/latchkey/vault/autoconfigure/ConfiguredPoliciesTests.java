@@ -76,7 +76,7 @@ class ConfiguredPoliciesTests {
             path "team/kv/metadata/payments" { capabilities = ["read"] }
             """);
     assertThat(ConfiguredPolicies.in(environment).keySet())
-        .containsExactly("application", "consumer", "public-consumer", "operator");
+        .containsExactly("application", "consumer", "public-consumer", "operator", "auditor");
   }
 
   @Test

@@ -213,6 +213,12 @@ final class VaultPolicyIntegrationTests {
     assertThat(policies.texts())
         .isEqualTo(
             Map.of(
+                "auditor",
+                """
+                path "cubbyhole/latchkey" { capabilities = ["create", "update"] }
+                path "secret/data/latchkey/billing/orders" { capabilities = ["read"] }
+                path "secret/data/latchkey/billing/receipts.public" { capabilities = ["read"] }
+                """,
                 "application",
                 """
                 path "cubbyhole/latchkey" { capabilities = ["create", "update"] }
@@ -238,7 +244,7 @@ final class VaultPolicyIntegrationTests {
             false);
 
     assertThat(policies.texts().keySet())
-        .containsExactly("application", "consumer", "public-consumer", "operator");
+        .containsExactly("application", "consumer", "public-consumer", "operator", "auditor");
     assertThat(policies.application())
         .isEqualTo(
             """
@@ -310,7 +316,7 @@ final class VaultPolicyIntegrationTests {
                           assertThat(endpoint.policy("policies", holder).getBody())
                               .as(holder)
                               .isEqualTo(text));
-              assertThat(expected.texts()).hasSize(4);
+              assertThat(expected.texts()).hasSize(5);
               assertThat(endpoint.policy("policies", "unknown").getStatus()).isEqualTo(404);
               assertThat(endpoint.policy("receipts", "application").getStatus()).isEqualTo(404);
             });

@@ -7,6 +7,7 @@ import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +35,23 @@ public final class CompromisedKeys {
   private CompromisedKeys() {}
 
   /** The next step for the compromised keys that still work, once the active key is replaced. */
-  public static List<Problem> problems(KeysetSnapshot keyset, KeysetData data) {
-    KeyMetadata active = keyset.metadata().active();
+  public static List<Problem> problems(KeysetSnapshot keyset, CountedData data) {
+    return problems(keyset.metadata(), keyset::isEnabled, data);
+  }
+
+  /** Does the same without the keys, given which of them decrypt or verify. */
+  public static List<Problem> problems(
+      KeysetMetadata keyset, LongPredicate isEnabled, CountedData data) {
+    KeyMetadata active = keyset.active();
     List<KeyMetadata> keys =
-        keyset.metadata().keys().stream()
+        keyset.keys().stream()
             .filter(key -> key.state() == KeyState.COMPROMISED && !active.compromised())
-            .filter(key -> keyset.isEnabled(key.id()) && !KeyLife.isKept(key))
+            .filter(key -> isEnabled.test(key.id()) && !KeyLife.isKept(key))
             .toList();
     return keys.isEmpty() ? List.of() : List.of(problem(keys, active, data));
   }
 
-  private static Problem problem(List<KeyMetadata> keys, KeyMetadata active, KeysetData data) {
+  private static Problem problem(List<KeyMetadata> keys, KeyMetadata active, CountedData data) {
     Map<Long, KeysetStatus.References> counts = data.lastCounts();
     Map<String, Long> rows = new TreeMap<>();
     keys.stream()
@@ -105,7 +113,7 @@ public final class CompromisedKeys {
   }
 
   /** Whether a key is compromised, and no count has shown that it has no data. */
-  static boolean mayBeUsedBy(KeysetData data) {
+  static boolean mayBeUsedBy(CountedData data) {
     KeyMetadata active = data.metadata().active();
     return active.compromised()
         || data.metadata().keys().stream()
@@ -117,7 +125,7 @@ public final class CompromisedKeys {
       KeyMetadata key,
       KeysetStatus.@Nullable References counted,
       KeyMetadata active,
-      KeysetData data) {
+      CountedData data) {
     if (counted != null && counted.count() > 0) {
       return true;
     }

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * ask} here whether it allows a key to end or the keyset to rotate. The methods for the planner and
  * the status access neither a database nor the store.
  */
-public final class KeysetData implements DataReencryption.Keyset {
+public final class KeysetData implements CountedData {
 
   public static final ProblemKind PLAINTEXT_WRITTEN = ProblemKind.info("plaintext-written");
   private static final ProblemKind KEY_RESTORED = ProblemKind.warning("key-restored");
@@ -227,7 +227,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     return references.areCounted();
   }
 
-  /** The data of this instance, for the status. */
+  @Override
   public List<KeysetStatus.Data> status() {
     return references.listed().values().stream()
         .map(
@@ -237,7 +237,7 @@ public final class KeysetData implements DataReencryption.Keyset {
         .toList();
   }
 
-  /** The last count of each key that this instance has counted, by key ID. */
+  @Override
   public Map<Long, KeysetStatus.References> lastCounts() {
     Map<Long, KeysetStatus.References> counts = references.counts(keysWithData());
     // after a recovery, rows may be ahead of the store; a next column always is
@@ -378,13 +378,9 @@ public final class KeysetData implements DataReencryption.Keyset {
     this.reencryption = reencryption;
   }
 
-  /** The runs of the data; {@link DataReencryption#NONE} if there is no data to re-encrypt. */
+  @Override
   public DataReencryption runs() {
     return reencryption;
-  }
-
-  public boolean isReencrypted() {
-    return !DataReencryption.NONE.equals(reencryption);
   }
 
   /** {@linkplain DataReencryption#start Starts} a run, or refuses if there is no data for it. */

@@ -1,7 +1,9 @@
 package dev.latchkey.vault.internal.policy;
 
+import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
+import dev.latchkey.key.document.internal.KeyHistories;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ReadProofs;
@@ -16,12 +18,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Vault policies of one application, with its own names: for its token, for the applications
- * that it shares keysets with, and for the operator. Each policy contains every necessary rule and
- * no other.
+ * that it shares keysets with, for the operator and for an auditor. Each policy contains every
+ * necessary rule and no other.
  *
  * @param mount mount of the KV engine that stores the keyset documents; null if they are stored
  *     elsewhere
@@ -58,6 +61,9 @@ public record Policies(
     }
     if (keysets.stream().anyMatch(Policies::isOwn)) {
       texts.put("operator", operator());
+    }
+    if (mount != null && !keysets.isEmpty()) {
+      texts.put("auditor", auditor());
     }
     return texts;
   }
@@ -141,6 +147,22 @@ public record Policies(
    */
   public String operator() {
     return text(lines -> each(Policies::isOwn, keyset -> operating(keyset, lines)));
+  }
+
+  /** The policy for reading the documents of keysets. Without Transit, it gives away no key. */
+  private String auditor() {
+    List<PolicyLine> rules = new ArrayList<>(List.of(ReadProofs.POLICY));
+    for (Keyset keyset : keysets) {
+      String path = keyset.access() == KeysetAccess.PUBLIC ? publicHalf(keyset) : document(keyset);
+      rules.add(PolicyLine.allowing(path, "read"));
+      if (isOwn(keyset)) {
+        Stream.concat(
+                Stream.of("usage", "receipts", "references", KeyHistories.KIND),
+                keyset.documents().stream())
+            .forEach(kind -> rules.add(PolicyLine.allowing(path + "." + kind, "read")));
+      }
+    }
+    return text(lines -> lines.addAll(rules));
   }
 
   /**

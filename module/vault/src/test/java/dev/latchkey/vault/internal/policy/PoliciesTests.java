@@ -37,7 +37,7 @@ class PoliciesTests {
             .texts();
 
     assertThat(texts.keySet())
-        .containsExactly("application", "consumer", "public-consumer", "operator");
+        .containsExactly("application", "consumer", "public-consumer", "operator", "auditor");
     for (Map.Entry<String, String> role : texts.entrySet()) {
       ClassPathResource expected = new ClassPathResource(role.getKey() + ".hcl", getClass());
       assertThat(role.getValue())

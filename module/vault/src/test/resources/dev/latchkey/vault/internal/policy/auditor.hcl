@@ -1,0 +1,12 @@
+path "cubbyhole/latchkey" { capabilities = ["create", "update"] }
+path "secret/data/latchkey/shop/orders" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/orders.usage" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/orders.receipts" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/orders.references" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/orders.history" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/orders.reencryption" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/receipts" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/receipts.usage" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/receipts.receipts" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/receipts.references" { capabilities = ["read"] }
+path "secret/data/latchkey/shop/receipts.history" { capabilities = ["read"] }
