@@ -79,7 +79,8 @@ public final class StoredStatus {
                 new KeyTable(now, names(StoredKeyset::dependsOnTables)),
                 isSingle)
             .stripTrailing()
-        + lastBackup().map(it -> "\n\nLast backup: " + TimeText.of(it, now)).orElse("")
+        + "\n\nLast backup: "
+        + lastBackup().map(it -> TimeText.of(it, now)).orElse("none is known")
         + "\n";
   }
 
