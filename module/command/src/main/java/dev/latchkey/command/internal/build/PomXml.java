@@ -30,7 +30,7 @@ public final class PomXml {
 
   private PomXml() {}
 
-  static Optional<String> text(Element parent, String name) {
+  public static Optional<String> text(Element parent, String name) {
     return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
   }
 
@@ -45,7 +45,7 @@ public final class PomXml {
         .flatMap(each -> names.length == 1 ? Stream.of(each) : at(each, names[1]));
   }
 
-  static Stream<Element> all(NodeList nodes) {
+  public static Stream<Element> all(NodeList nodes) {
     return IntStream.range(0, nodes.getLength())
         .mapToObj(nodes::item)
         .filter(Element.class::isInstance)
