@@ -77,10 +77,6 @@ public record DigestEntry(
     return subjects.stream().map(Subject::name).toList();
   }
 
-  public boolean concerns(String name) {
-    return names().contains(name);
-  }
-
   /** Returns this entry with another remedy. */
   public DigestEntry with(Remedy remedy, List<String> block, boolean sharesNext) {
     return new DigestEntry(level, kind, subjects, finding, remedy, block, sharesNext);
