@@ -85,6 +85,17 @@ public final class ConfigurationCheck {
                         : "Start the application that owns it, or correct its name and owner."));
   }
 
+  /**
+   * Rehearses the import of a keyset without its store.
+   *
+   * @throws LatchkeyException if a startup that has to create the keyset would fail
+   */
+  public void requireImportable(Keyset keyset) {
+    if (keyset.createIfAbsent()) {
+      new ImportedKeys(keyset, application).requireImportable();
+    }
+  }
+
   private String creation(Keyset keyset, ImportedKeys imported, Backend backend) {
     ConfigurableEnvironment environment = application.environmentWith().apply(Map.of());
     if (keyset.access().owns()) {

@@ -88,7 +88,7 @@ public final class ConfiguredPolicies {
   }
 
   /** The properties of an application, in which references to secrets stay as they are written. */
-  public static Environment withoutLookups(ConfigurableEnvironment environment) {
+  public static ConfigurableEnvironment withoutLookups(ConfigurableEnvironment environment) {
     return ConfiguredReferences.in(environment).environment();
   }
 

@@ -2,6 +2,8 @@ package dev.latchkey.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.ImportOutcome;
 import dev.latchkey.imports.internal.ImportRehearsal;
@@ -12,7 +14,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
-import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Placeholders;
 import dev.latchkey.property.internal.StoreChoice;
 import dev.latchkey.store.Backend;
@@ -30,7 +31,6 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.Environment;
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.StringUtils;
 
@@ -43,7 +43,7 @@ final class ImportedKeys {
   private final CheckedApplication application;
 
   /** The properties as the application sees them in its directory, with unresolved references. */
-  private final Environment properties;
+  private final ConfigurableEnvironment properties;
 
   ImportedKeys(Keyset keyset, CheckedApplication application) {
     this.keyset = keyset;
@@ -113,6 +113,14 @@ final class ImportedKeys {
     }
     return ignored.map("; WARNING: "::concat).orElse("; it has the keys of import-from")
         + remarks(outcome.get().doubts());
+  }
+
+  /** Fails as the first startup would, if the source is on this machine. */
+  void requireImportable() {
+    Optional<String> ignored =
+        rehearsal(/* exists= */ false)
+            .filter(ImportRehearsal::findsSource)
+            .flatMap(it -> it.start(keyset.id(), template(), _ -> {}));
   }
 
   boolean hasSource() {
@@ -186,13 +194,16 @@ final class ImportedKeys {
    * imported. Only a sample token asks to try these values anyway.
    */
   private boolean isKnown(String property, boolean exists) {
-    boolean mayBeDefault =
-        EffectiveProperty.find(property, properties).stream()
-            .flatMap(it -> Placeholders.namesIn(it.getValue().toString()))
-            .anyMatch(name -> !properties.containsProperty(name));
     Optional<String> value = secret(property);
     boolean isStored = value.isPresent() && !value.get().equals(properties.getProperty(property));
-    return isStored || (value.isPresent() && (hasSampleToken() || !(exists || mayBeDefault)));
+    return isStored
+        || (value.isPresent() && (hasSampleToken() || !(exists || mayBeDefault(property))));
+  }
+
+  /** Returns whether a property, or one that it refers to, is not set. */
+  private boolean mayBeDefault(String property) {
+    String text = new RawProperties(properties).raw(property);
+    return text == null || Placeholders.namesIn(text).anyMatch(this::mayBeDefault);
   }
 
   private Optional<String> secretOption(String name) {
@@ -203,6 +214,7 @@ final class ImportedKeys {
   /** A reference that cannot be read is reported with the other references. */
   private Optional<String> secret(String property) {
     try {
+      PropertyLookups.in(application.withSecrets()).ifPresent(PropertyLookups::readImports);
       return Optional.ofNullable(application.withSecrets().getProperty(property))
           .filter(StringUtils::hasLength);
     } catch (LatchkeyException | PlaceholderResolutionException ex) {

@@ -100,6 +100,11 @@ public final class PropertyLookups implements ImportedFields {
     new RawProperties(environment).imports().forEach(each -> each.answerWith(this));
   }
 
+  /** Reads the imports for the command, which has no startup that would read them. */
+  public void readImports() {
+    reader.readImports();
+  }
+
   /** Lets the properties follow their secrets from now on, if the application asks for that. */
   void followIfWanted(ConfigurableApplicationContext context, Supplier<Polling> polling) {
     if (followed != null) {

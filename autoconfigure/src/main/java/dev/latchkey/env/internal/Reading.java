@@ -47,15 +47,15 @@ final class Reading {
       failIfIncomplete();
       return;
     }
-    if (!unknown.isEmpty()) {
-      readImports(unknown);
-      failIfIncomplete();
-    }
+    readImports(unknown);
     readReferences(each -> generates);
   }
 
   /** Reads imports, together with the references that are known before the imports are read. */
-  private void readImports(List<SecretConfigDataResource> unknown) {
+  void readImports(List<SecretConfigDataResource> unknown) {
+    if (unknown.isEmpty()) {
+      return;
+    }
     List<SecretConfigDataResource> needed = new ArrayList<>();
     forEachImport(
         unknown,
@@ -69,6 +69,7 @@ final class Reading {
     needed(new ArrayList<>()).keySet().forEach(each -> together.add(each.generating(null)));
     read(together);
     forEachImport(needed, this::take);
+    failIfIncomplete();
   }
 
   private void take(SecretConfigDataResource resource) {

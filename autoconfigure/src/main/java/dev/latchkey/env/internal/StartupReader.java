@@ -92,6 +92,10 @@ final class StartupReader {
     }
   }
 
+  void readImports() {
+    reading().readImports(unreadImports());
+  }
+
   void startupIsOver() {
     if (phase == Phase.COMPLETE) {
       phase = Phase.RUNNING;

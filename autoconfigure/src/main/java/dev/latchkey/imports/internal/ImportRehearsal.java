@@ -41,7 +41,7 @@ public final class ImportRehearsal {
    */
   public Optional<String> start(
       KeysetId keyset, KeysetTemplate template, Consumer<Problem> doubts) {
-    if (from.hasPath() && !from.exists(context.environment())) {
+    if (!findsSource()) {
       throw new LatchkeyException(
           "%s.import-from: '%s' does not exist".formatted(from.property(), from),
           "Correct the property, or run the command where the application runs.");
@@ -78,6 +78,11 @@ public final class ImportRehearsal {
       }
       return Optional.empty(); // startup only warns, since the keyset exists
     }
+  }
+
+  /** Returns false if the source is a file or a directory that this machine lacks. */
+  public boolean findsSource() {
+    return !from.hasPath() || from.exists(context.environment());
   }
 
   private boolean isOpenable() {

@@ -93,6 +93,7 @@ final class CheckCommand implements Callable<Integer> {
   private String namespace = "";
   private int skipped;
   private boolean hasDatabaseFailed;
+  private boolean isStoreEmpty;
 
   @Override
   public Integer call() {
@@ -275,9 +276,24 @@ final class CheckCommand implements Callable<Integer> {
             "keyset " + each.id().name(),
             access,
             backend.connections().all(),
-            () -> isReached ? configuration.keyset(each, backend) : "");
+            () -> isReached ? configuration.keyset(each, backend) : rehearse(configuration, each));
       }
     }
+  }
+
+  /** Startup imports only a keyset that is absent, which is certain only if its table is. */
+  private String rehearse(ConfigurationCheck configuration, Keyset keyset) {
+    try {
+      configuration.requireImportable(keyset);
+    } catch (LatchkeyException ex) {
+      if (isStoreEmpty) {
+        throw ex;
+      }
+      warnings.add(
+          "Unless keyset %s exists already, startup fails: %s\n         %s"
+              .formatted(keyset.id().name(), ex.getMessage(), ex.action().strip()));
+    }
+    return "";
   }
 
   private boolean connect(
@@ -291,13 +307,13 @@ final class CheckCommand implements Callable<Integer> {
     } catch (LatchkeyException ex) {
       hasDatabaseFailed = login.hasFailed();
       StoreTable table = new StoreTable(project.build(), environment);
-      boolean isEmpty = ex instanceof MissingTableException && !table.isInOtherDatabase();
+      isStoreEmpty = ex instanceof MissingTableException && !table.isInOtherDatabase();
       Optional<FirstKeys> first = withMissingLines(environment);
       first
-          .filter(_ -> isEmpty)
+          .filter(_ -> isStoreEmpty)
           .map(FirstKeys::refusal)
           .ifPresent(it -> report("deployment", String.valueOf(it.getMessage()), it.action()));
-      if (isEmpty && !table.isCreatedAtStartup()) {
+      if (isStoreEmpty && !table.isCreatedAtStartup()) {
         warnings.add(
             "%s, so startup fails unless a migration is waiting to create it.\n         %s"
                 .formatted(ex.getMessage(), ex.action().strip()));
@@ -307,7 +323,7 @@ final class CheckCommand implements Callable<Integer> {
           (names.size() == 1 ? "keyset " : "keysets ") + String.join(", ", names),
           String.valueOf(ex.getMessage()),
           "After the first deployment, check the keysets on a server with `java -jar app.jar --latchkey.action=status`."
-              + first.filter(_ -> !isEmpty).map(it -> "\n" + it.advice()).orElse(""));
+              + first.filter(_ -> !isStoreEmpty).map(it -> "\n" + it.advice()).orElse(""));
       return false;
     }
   }

@@ -166,6 +166,33 @@ class CheckImportsTests {
     assertThat(check.out()).contains(result).doesNotContain("canary");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "app.jwtSecret, app.jwtSecret=${vault@secret/shop#jwt.secret}",
+    "app.jwtSecret, app.jwtSecret=0123456789abcdef0123456789abcdef",
+    "TOKEN_SECRET, TOKEN_SECRET=${vault@secret/shop#jwt.secret}",
+    "jwt.secret, spring.config.import=latchkey:secret/shop"
+  })
+  void rehearsesAnImportUnderAnyNameThatStartupAccepts(String name, String line)
+      throws IOException {
+    String source = "latchkey.keysets.tokens.import-from=property:" + name;
+    Files.writeString(
+        project.resolve("application-fitting.properties"),
+        "latchkey.keysets.tokens.template=JWT_HS256");
+
+    assertThat(checkTokens("short", "JWT_HS512", source, line).out())
+        .contains("PROBLEM  keyset tokens")
+        .doesNotContain("canary");
+    assertThat(Run.in(project, "check", "--profiles", "fitting").out().lines())
+        .contains("ok       keyset tokens: will be imported by the first startup");
+  }
+
+  @Test
+  void doesNotRehearseTheDefaultOfAnotherProperty() throws IOException {
+    assertThat(checkTokens("${app.key}", "JWT_HS256", "app.key=${APP_TOKEN_KEY:short}").out())
+        .contains("is not checked", "No problems");
+  }
+
   @Test
   void acceptsAStoredSecretThatFitsItsTemplate() throws IOException {
     assertThat(checkTokens("${vault@secret/shop#jwt.secret}", "JWT_HS256").out().lines())
@@ -191,7 +218,7 @@ class CheckImportsTests {
     assertThat(checkTokens(value, "JWT_HS256").out()).contains(result).doesNotContain("canary");
   }
 
-  private Run checkTokens(String value, String template) throws IOException {
+  private Run checkTokens(String value, String template, String... lines) throws IOException {
     String store =
         """
         spring.application.name=shop
@@ -212,7 +239,8 @@ class CheckImportsTests {
             latchkey.keysets.tokens.import-from=property:jwt.secret
             latchkey.keysets.tokens.import-encoding=text
             """
-                .formatted(value, template));
+                .formatted(value, template)
+            + String.join("\n", lines));
     return Run.in(project, "check");
   }
 

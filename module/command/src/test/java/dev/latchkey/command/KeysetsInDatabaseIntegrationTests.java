@@ -120,6 +120,24 @@ class KeysetsInDatabaseIntegrationTests {
   }
 
   @Test
+  void checkRehearsesAnImportWithoutTheTable() {
+    jdbc.execute("drop table latchkey_keysets");
+    shop.put("secret/jwt key", "c4nary-Zk48!".repeat(3));
+    shop.variables.put("LATCHKEY_KEYSETS_CUSTOMERS_IMPORTFROM", "file:/on/the/server/keys.json");
+    shop.variables.put("LATCHKEY_KEYSETS_TOKENS_IMPORTFROM", "property:jwt.secret");
+    shop.variables.put("JWT_SECRET", "${vault@secret/jwt#key}");
+    shop.variables.put("LATCHKEY_KEYSETS_TOKENS_IMPORTENCODING", "text");
+    shop.variables.put("LATCHKEY_KEYSETS_TOKENS_TEMPLATE", "JWT_HS256");
+    assertThat(shop.ok("check")).contains("No problems");
+
+    shop.variables.put("LATCHKEY_KEYSETS_TOKENS_TEMPLATE", "JWT_HS512");
+    assertThat(shop.fails("check")).contains("PROBLEM  keyset tokens").doesNotContain("c4nary");
+
+    shop.variables.put("SPRING_DATASOURCE_USERNAME", "unknown");
+    assertThat(shop.ok("check")).contains("WARNING  Unless keyset tokens exists already");
+  }
+
+  @Test
   void checkFindsAKeysetThatStillNeedsTheOldKey() {
     shop.ok("backup recover --apply", backup);
     assertThat(shop.ok("check")).contains("keyset customers: generation");
