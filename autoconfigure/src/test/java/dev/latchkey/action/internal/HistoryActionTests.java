@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import java.nio.file.Path;
@@ -59,6 +60,28 @@ final class HistoryActionTests {
         .contains("if the history could not be written");
     JsonNode all = shop.act("action=status", "format=json").json();
     assertThat(all.path("status").asString()).isEqualTo("ok");
+  }
+
+  @Test
+  void showsAnEditedHistoryAsText() {
+    long key = shop.deploy();
+    KeysetId history = new KeysetId("shop", "orders").companion("history");
+    shop.documents.save(
+        history,
+        """
+        {"format":1,"changes":[
+          {"at":%1$d,"key":"%3$d","s":"RETIRED","by":"<i>%%s</i>"},
+          {"at":%2$d,"key":"%3$d","s":"DISABLED","by":"eve\\n\\u001b[2J"}]}
+        """
+            .formatted(Long.MIN_VALUE, Long.MAX_VALUE, key),
+        shop.documents.load(history).orElseThrow().generation());
+    Path page = directory.resolve("status.html");
+
+    Result status = shop.act("action=status", "keyset=orders", "page=" + page);
+
+    assertThat(status.code()).isZero();
+    assertThat(status.out()).contains("<i>%s</i>", "eve<U+000A><U+001B>[2J");
+    assertThat(page).content().contains("&lt;i&gt;%s").doesNotContain("<i>%s", "<U+");
   }
 
   @Test

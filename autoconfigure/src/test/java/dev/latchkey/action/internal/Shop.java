@@ -65,7 +65,7 @@ final class Shop {
   /** The name of a document that the policy does not allow to be written. */
   String denied = "";
 
-  private final KeysetStore documents = new MemoryKeysetStore(Clock.systemUTC());
+  final KeysetStore documents = new MemoryKeysetStore(Clock.systemUTC());
   KeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
   final MemorySecretSource secrets = new MemorySecretSource();
   SecretSource source = secrets;

@@ -107,8 +107,7 @@ public record KeyHistory(List<Change> changes, @Nullable String note) {
     };
   }
 
-  /** Explains that a history cannot be read or written. */
-  public static String note(LatchkeyException failure) {
+  private static String note(LatchkeyException failure) {
     return "The history of keys is incomplete, which affects no key.\n%s. %s"
         .formatted(failure.getMessage(), failure.action());
   }

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.OptionalCalls;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -68,11 +69,20 @@ final class HistoryRecorder {
     }
   }
 
-  /** Saves new changes, and those that an outage has held back. A refusal waits for a new one. */
+  /**
+   * Saves new changes, and those that an outage has held back. Does not repeat a refused write.
+   * Waits briefly, because the process may be killed next, unless the last write has failed.
+   */
   void saveIfDue() {
     Target in = target;
-    if (in != null && isDue) {
+    if (in == null || !isDue) {
+      return;
+    }
+    if (writeFailure == null) {
       var _ = in.calls().attempt(WRITE_WAIT, this::save);
+    } else {
+      isDue = false;
+      DaemonThreads.named("latchkey-history").newThread(this::save).start();
     }
   }
 
@@ -104,11 +114,13 @@ final class HistoryRecorder {
   KeyHistory read(KeysetMetadata keys) {
     Target in = target;
     LatchkeyException failure =
-        in == null
-            ? null
-            : in.calls()
-                .attempt(READ_WAIT, () -> known = in.histories().load(keyset))
-                .orElse(writeFailure);
+        in == null ? null : in.calls().attempt(READ_WAIT, () -> reload(in)).orElse(writeFailure);
     return KeyHistory.of(keys, known, failure);
+  }
+
+  /** Repeats a failed write first, so that the note ends as soon as an operator has followed it. */
+  private void reload(Target in) {
+    save();
+    known = in.histories().load(keyset);
   }
 }

@@ -6,6 +6,7 @@ import static dev.latchkey.key.document.internal.KeyHistory.STARTUP;
 import static dev.latchkey.key.rotation.internal.TestInstance.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -177,9 +178,26 @@ final class HistoryRecorderTests {
     assertThat(histories.count(Request.LOAD)).isEqualTo(requests);
 
     histories.recover();
-    owner.beforeExit();
-    assertLife(key, "ACTIVE " + STARTUP, "RETIRED alice");
     assertThat(owner.history().note()).isNull();
+    assertLife(key, "ACTIVE " + STARTUP, "RETIRED alice");
+  }
+
+  @Test
+  void doesNotWaitForAHistoryThatHasFailedAndRecordsAtARefresh() {
+    KeysetOwner owner = open();
+    long key = active(owner);
+    assertLife(key, "ACTIVE " + STARTUP);
+    histories.fail(Request.SAVE, new StoreUnavailableException("No response", "Wait."));
+    perform(owner, KeyAction.ROTATE, null, "alice");
+    await().until(() -> String.valueOf(owner.history().note()).contains("No response"));
+    histories.recover();
+    CompletableFuture<Boolean> response = new CompletableFuture<>();
+    histories.beforeNext(Request.SAVE, response::join);
+
+    assertTimeout(Duration.ofMillis(990), owner::refresh);
+
+    response.complete(true);
+    assertLife(key, "ACTIVE " + STARTUP, "RETIRED alice");
   }
 
   @Test
@@ -189,9 +207,6 @@ final class HistoryRecorderTests {
     assertLife(key, "ACTIVE " + STARTUP);
     histories.loseNextResponse(new StoreUnavailableException("No response", "Wait."));
     perform(owner, KeyAction.ROTATE, null, "alice");
-    await().until(() -> owner.history().note() != null);
-
-    owner.refresh();
 
     await().until(() -> owner.history().note() == null);
     assertLife(key, "ACTIVE " + STARTUP, "RETIRED alice");

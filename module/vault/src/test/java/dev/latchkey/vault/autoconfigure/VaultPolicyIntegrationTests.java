@@ -490,13 +490,12 @@ final class VaultPolicyIntegrationTests {
                   .formatted(mount));
 
       updatePolicy.run();
-      receipts.perform(KeyAction.ROTATE, null, true, "unknown");
       await()
           .untilAsserted(
               () ->
                   assertThat(receipts.history().changes())
                       .map(it -> it.by())
-                      .containsOnly("the first startup", "alice", "unknown"));
+                      .containsOnly("the first startup", "alice"));
       assertThat(receipts.history().note()).isNull();
     }
 
