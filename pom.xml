@@ -514,6 +514,7 @@
                   <include>benchmarks/**/src/*/java/**/*.java</include>
                   <include>compatibility/**/src/*/java/**/*.java</include>
                   <include>proof/*/src/*/java/**/*.java</include>
+                  <include>samples/recipes/src/*/java/**/*.java</include>
                 </includes>
               </java>
             </configuration>

@@ -20,7 +20,7 @@ import org.springframework.util.StringUtils;
  * Backup files of keysets and secrets.
  *
  * @param publicKey Location of the public key with which the action 'backup' encrypts its file, as
- *     'classpath:PATH' or 'file:PATH'. Create the key with 'latchkey backup keygen'. If set, the
+ *     'classpath:PATH' or 'file:PATH'. Create the key with './latchkeyw backup keygen'. If set, the
  *     status reports keys that are not in the last backup.
  */
 @ConfigurationProperties("latchkey.backup")
