@@ -3,6 +3,8 @@ package dev.latchkey.action.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -11,11 +13,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.StandardEnvironment;
 
 @ExtendWith(OutputCaptureExtension.class)
 final class QuietLogTests {
@@ -66,13 +70,28 @@ final class QuietLogTests {
             <configuration>
               <include resource="org/springframework/boot/logging/logback/defaults.xml"/>
               <include resource="org/springframework/boot/logging/logback/console-appender.xml"/>
-              <root level="DEBUG"><appender-ref ref="CONSOLE"/></root>
+              <root level="INFO"><appender-ref ref="CONSOLE"/></root>
             </configuration>
             """);
 
     rotateWith("logging.config=" + file.toUri());
 
     assertThat(log.getErr()).contains("Shop is open");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logback.xml", "logback-spring.xml", "other.xml"})
+  void keepsTheLevelOfAFileThatSpringBootFinds(String name, @TempDir Path directory)
+      throws IOException {
+    shop.deploy();
+    Files.createFile(directory.resolve(name));
+    URL[] path = {directory.toUri().toURL()};
+
+    try (URLClassLoader classes = new URLClassLoader(path, getClass().getClassLoader())) {
+      QuietLog.begin(new StandardEnvironment(), classes);
+    }
+
+    assertThat(logger.isInfoEnabled()).isEqualTo(name.startsWith("logback"));
   }
 
   private void rotateWith(String property) {
