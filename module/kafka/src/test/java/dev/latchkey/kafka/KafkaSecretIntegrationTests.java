@@ -162,6 +162,7 @@ final class KafkaSecretIntegrationTests {
                 classPath,
                 Listener.class.getName(),
                 "--latchkey.action=status",
+                "--logging.level.root=info",
                 "--latchkey.page=" + output.resolve("page.html")));
     Stream.concat(Stream.of(properties()), Stream.of(own))
         .forEach(it -> command.add(command.indexOf("-cp"), "-D" + it));
