@@ -158,7 +158,7 @@ class WithoutAPauseIntegrationTests {
     follow(step("3. Move the constraints"));
     follow(step("4. Encrypt"));
     follow(step("5. Refuse plaintext"));
-    String rewrite = step("6. Remove the old plaintext").text().split("`", -1)[1];
+    String rewrite = step("6. Remove the old plaintext").text().split("`", -1)[3];
     assertThat(printed).contains(rewrite);
     JdbcClient.create(database).sql(rewrite).update();
   }
