@@ -90,8 +90,24 @@ class LauncherIntegrationTests {
     colleague.write(
         "web/pom.xml", MODULE.formatted("web", "<parent>" + names.formatted("shop") + "</parent>"));
 
-    assertThat(colleague.run("./latchkeyw -V").ofSuccess().output())
-        .startsWith("latchkey " + VERSION);
+    Result result = colleague.run("./latchkeyw -V").ofSuccess();
+
+    assertThat(result.output()).startsWith("latchkey " + VERSION);
+    assertThat(result.errors()).doesNotContain("ERROR");
+  }
+
+  @Test
+  void startsThoughOneModuleIsNotCheckedOutAndAnotherLacksItsParent() throws IOException {
+    Colleague colleague = withMaven();
+    String parent =
+        "<parent><groupId>org.example</groupId><artifactId>private</artifactId><version>1</version></parent>";
+    colleague.write("pom.xml", POM.replace("</modules>", "<module>submodule</module></modules>"));
+    colleague.write("web/pom.xml", MODULE.formatted("web", parent));
+
+    Result result = colleague.run("./latchkeyw -V").ofSuccess();
+
+    assertThat(result.output()).startsWith("latchkey " + VERSION);
+    assertThat(result.errors()).doesNotContain("ERROR");
   }
 
   @Test
@@ -127,7 +143,9 @@ class LauncherIntegrationTests {
     assertThat(colleague.project().resolve("build/latchkeyw/class-path"))
         .as("a module that only the command's POM names")
         .content()
-        .contains("latchkey-hikari");
+        .contains("latchkey-hikari")
+        .as("a library that the command's POM excludes")
+        .doesNotContain("bouncycastle");
 
     colleague.write("settings.gradle", "include 'web'\n" + apply);
     colleague.write("web/build.gradle", web + apply);
