@@ -5,6 +5,7 @@ import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -648,6 +650,15 @@ class DuplicatesIntegrationTests {
     run(
         version,
         application -> {
+          // writes search until the probe that the first write starts has ended
+          await()
+              .pollInSameThread()
+              .until(
+                  () -> {
+                    sent.clear();
+                    return saves(UUID.randomUUID().toString().substring(0, 8) + "@x", application)
+                        && sent.stream().noneMatch(it -> it.contains("email_index in"));
+                  });
           sent.clear();
           assertThat(saves("ann@x", application)).isTrue();
           assertThat(sent).isNotEmpty().noneMatch(it -> it.contains("email_index in"));
