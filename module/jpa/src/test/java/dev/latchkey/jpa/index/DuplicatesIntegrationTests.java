@@ -351,19 +351,24 @@ class DuplicatesIntegrationTests {
           assertThat(application.reencrypt("customers").failed()).isZero();
           assertOnlyInserts("cem@x", application);
         });
-    run(version, application -> { awaitTheSecondProbe(application); assertOnlyInserts("dan@x", application); });
+    run(
+        version,
+        application -> {
+          awaitTheSecondProbe(application);
+          assertOnlyInserts("dan@x", application);
+        });
   }
 
   /** The first write after a startup starts a probe, and writes search until it has ended. */
   private void awaitTheSecondProbe(Application application) {
-          await()
-              .pollInSameThread()
-              .until(
-                  () -> {
-                    sent.clear();
-                    return saves(UUID.randomUUID().toString().substring(0, 8) + "@x", application)
-                        && sent.stream().noneMatch(it -> it.contains("email_index in"));
-                  });
+    await()
+        .pollInSameThread()
+        .until(
+            () -> {
+              sent.clear();
+              return saves(UUID.randomUUID().toString().substring(0, 8) + "@x", application)
+                  && sent.stream().noneMatch(it -> it.contains("email_index in"));
+            });
   }
 
   private void assertOnlyInserts(String email, Application application) {
