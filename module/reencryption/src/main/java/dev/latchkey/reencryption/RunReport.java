@@ -27,7 +27,7 @@ record RunReport(
     LateWriters writers,
     OpenFailures failures) {
 
-  static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
+  private static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
 
   RunState state(@Nullable Stored stored, @Nullable ReencryptionWork work) {
     if (stored == null) {
@@ -116,7 +116,8 @@ record RunReport(
       }
       problems.add(paused);
     }
-    if (!last.progress().complete() && !data.plain().containsAll(last.decrypts())) {
+    boolean knowsModes = !data.all().isEmpty();
+    if (knowsModes && !last.progress().complete() && !data.plain().containsAll(last.decrypts())) {
       problems.add(
           DECRYPTION_WAITING
               .of(

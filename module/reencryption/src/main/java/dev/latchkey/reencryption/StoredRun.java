@@ -52,9 +52,7 @@ public final class StoredRun implements DataReencryption {
   @Override
   public List<Problem> attention() {
     List<Problem> problems = new ArrayList<>(job.attention());
-    problems.removeIf(
-        it ->
-            List.of(RunReport.DECRYPTION_WAITING, UnguardedRows.WRITES_PAUSED).contains(it.kind()));
+    problems.removeIf(it -> it.kind().equals(UnguardedRows.WRITES_PAUSED));
     KeysetStatus.Reencryption run = status();
     if (run != null && !run.failures().isEmpty()) {
       problems.add(

@@ -1,11 +1,15 @@
 package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.key.rotation.internal.data.RunPause;
@@ -143,6 +147,31 @@ class RunStateTests {
 
     assertThat(pause.worker()).isEqualTo("HERE".equals(worker) ? InstanceName.get() : worker);
     assertThat(pause.isSilent()).isEqualTo(isSilent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ENDED, '', ''",
+    "ENDED, skipped, reencryption-incomplete",
+    "PAUSED, '', reencryption-paused",
+    "PAUSED, decrypt, reencryption-paused",
+    "INTERRUPTED, '', reencryption-incomplete",
+    "INTERRUPTED, decrypt, reencryption-incomplete",
+    "OPEN, decrypt, ''"
+  })
+  void hasTheSameProblemsForAProcessWithoutData(String phase, String variants, String problems)
+      throws Exception {
+    ReencryptionJob instance = look(phase, "NONE", variants);
+    KeysetDefinition definition = mock();
+    when(definition.id()).thenReturn(RotatingKeyset.ID);
+    when(definition.template()).thenReturn(KeysetTemplate.of("AES256_GCM"));
+
+    DataReencryption stored = StoredRun.read(definition, new Keys(keyset, false), store, HEARTBEAT);
+
+    assertThat(List.of(instance.attention(), stored.attention()))
+        .map(all -> all.stream().map(it -> it.kind().name()).collect(Collectors.joining(" ")))
+        .containsOnly(problems);
+    assertThat(stored.status()).isEqualTo(instance.status());
   }
 
   @Test
