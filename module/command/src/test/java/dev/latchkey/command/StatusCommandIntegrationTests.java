@@ -108,14 +108,11 @@ class StatusCommandIntegrationTests {
   @Test
   void agreesWithTheActionOnTheEmbeddedStore() throws Exception {
     Path store = home.resolve("store");
-    configure(
+    configureEmbedded(
         """
-        latchkey.store.type=file
-        latchkey.store.file.directory=%s
         latchkey.keysets.orders.rotation.decrypt-for=365d
         latchkey.keysets.orders.rotation.destroy-after=1ms
-        """
-            .formatted(store.toString().replace('\\', '/')));
+        """);
     deploy();
     String first = activeKey();
     assertThat(status(1)).contains("no backup is recorded", "--latchkey.action=backup");
@@ -144,6 +141,25 @@ class StatusCommandIntegrationTests {
         .doesNotContain("tokens");
     assertThat(contents(store)).isEqualTo(before);
     agreeThroughActions(1, 8);
+  }
+
+  @Test
+  void reportsRowsThatFailedInTheLastRun() throws Exception {
+    configureEmbedded("");
+    deploy();
+    try (ConfigurableApplicationContext instance =
+        application().run(arguments().toArray(String[]::new))) {
+      JdbcTemplate jdbc = new JdbcTemplate(instance.getBean(DataSource.class));
+      byte[] note = instance.getBean("ordersAead", Aead.class).encrypt(new byte[1], new byte[0]);
+      note[note.length - 1] ^= 1;
+      jdbc.update("insert into purchase values (2, ?, null)", (Object) note);
+    }
+    act("action=rotate", "keyset=orders", "force=true");
+    assertThat(action("action=reencrypt", "keyset=orders").code()).isNotZero();
+    backUp();
+
+    assertThat(action("action=status").out()).contains("rows-failed");
+    assertThat(status(1)).contains("rows-failed", "1 changed, 1 failed");
   }
 
   @Test
@@ -392,6 +408,11 @@ class StatusCommandIntegrationTests {
         .results()
         .map(it -> it.group(1).replace("compromised-key-kept", "compromised-data"))
         .collect(Collectors.toSet());
+  }
+
+  private void configureEmbedded(String more) {
+    String directory = home.resolve("store").toString().replace('\\', '/');
+    configure("latchkey.store.type=file\nlatchkey.store.file.directory=" + directory + "\n" + more);
   }
 
   private void configure(String store) {
