@@ -13,6 +13,7 @@ import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.internal.StoredKeyset;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class StoredStatus {
   private final boolean isSingle;
   private final JarCommands commands;
   private final List<Problem> problems;
+  private final Instant now;
 
   /**
    * Creates the status of at least one keyset.
@@ -51,6 +53,7 @@ public final class StoredStatus {
     this.isSingle = isSingle;
     this.application = application;
     this.commands = commands;
+    now = keysets.stream().map(StoredKeyset::readAt).max(Instant::compareTo).orElseThrow();
     keysets.forEach(each -> stored.put(each.status().id().name(), each));
     stored.forEach(
         (name, each) -> {
@@ -68,8 +71,6 @@ public final class StoredStatus {
   }
 
   public String text() {
-    Instant now =
-        stored.values().stream().map(StoredKeyset::readAt).max(Instant::compareTo).orElseThrow();
     String summary = needsAttention() ? ProblemText.summary(problems) : "no problem";
     return new StatusText(() -> keysets, this::notes, new PageText(now, commands), "your address")
             .of(
@@ -79,8 +80,6 @@ public final class StoredStatus {
                 new KeyTable(now, names(StoredKeyset::dependsOnTables)),
                 isSingle)
             .stripTrailing()
-        + "\n\nLast backup: "
-        + lastBackup().map(it -> TimeText.of(it, now)).orElse("none is known")
         + "\n";
   }
 
@@ -119,13 +118,23 @@ public final class StoredStatus {
           "Unverified: the keys of %s. The command could not unwrap them, so it would not notice a forged document."
               .formatted(String.join(", ", unverified)));
     }
-    for (String name : names(it -> it.status().next().isDue(it.readAt()))) {
-      RotationDescriptor.Next next = requireNonNull(keysets.get(name)).next();
-      facts.add(
-          "Overdue: the step %s of keyset %s has been due since %s. A running instance takes it, unless rows hold it back."
-              .formatted(next.action(), name, TimeText.of(requireNonNull(next.at()))));
-    }
+    facts.add(
+        "Last backup: " + lastBackup().map(it -> TimeText.of(it, now)).orElse("none is known"));
+    stored.forEach(
+        (name, each) ->
+            UnderWay.overdue(name, each.status(), now)
+                .or(() -> due(name, each.status().next()))
+                .ifPresent(facts::add));
     return facts;
+  }
+
+  private Optional<String> due(String name, NextStep next) {
+    return Optional.ofNullable(next.at())
+        .filter(_ -> next.isDue(now))
+        .map(
+            at ->
+                "Due: the step %s of keyset %s, since %s. A running instance takes it, unless rows hold it back."
+                    .formatted(RotationDescriptor.kebab(next.action()), name, TimeText.of(at)));
   }
 
   private Set<String> names(Predicate<StoredKeyset> which) {

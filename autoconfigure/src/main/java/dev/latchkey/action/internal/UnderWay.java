@@ -32,7 +32,7 @@ record UnderWay(RotationService rotation, ConfigurableApplicationContext context
               + rotation.lastBackup().map(it -> TimeText.of(it, now)).orElseGet(this::noBackup));
     }
     keysets.keySet().removeIf(name -> only != null && !only.equals(name));
-    keysets.forEach((name, keyset) -> overdue(name, keyset).ifPresent(lines::add));
+    keysets.forEach((name, keyset) -> overdue(name, keyset, now).ifPresent(lines::add));
     return lines;
   }
 
@@ -46,7 +46,7 @@ record UnderWay(RotationService rotation, ConfigurableApplicationContext context
   }
 
   /** A compromised key has a problem of its own. */
-  private Optional<String> overdue(String name, KeysetStatus keyset) {
+  static Optional<String> overdue(String name, KeysetStatus keyset, Instant now) {
     NextStep next = keyset.next();
     boolean rotates =
         next.action() == NextStep.Action.PROMOTE || next.action() == NextStep.Action.ADD_SPARE;

@@ -121,7 +121,7 @@ class StatusCommandIntegrationTests {
         .startsWith(name + ": no problem in the stored documents")
         .contains("Not examined: rows, tables, instances, secrets and the KMS", "Last backup: ")
         .containsPattern("emails .* active .* depends on its tables")
-        .doesNotContain("Unverified", "Overdue")
+        .doesNotContain("Unverified", "overdue", "Due:")
         .doesNotContainPattern("\\bok\\b");
     assertThat(json().path("status").asString()).isEqualTo("unknown");
 
@@ -129,7 +129,7 @@ class StatusCommandIntegrationTests {
     act("action=rotate", "keyset=orders", "force=true");
     act("action=reencrypt", "keyset=orders", "actor=alice");
     act("action=schedule-destroy", "keyset=orders", "key=" + first, "force=true", "actor=bob");
-    assertThat(status(1)).contains("Overdue: the step destroy of keyset orders");
+    assertThat(status(1)).contains("Due: the step destroy of keyset orders");
     act("action=destroy", "keyset=orders", "key=" + first, "actor=carol");
 
     Map<Path, String> before = contents(store);
@@ -160,6 +160,22 @@ class StatusCommandIntegrationTests {
 
     assertThat(action("action=status").out()).contains("rows-failed");
     assertThat(status(1)).contains("rows-failed", "1 changed, 1 failed");
+  }
+
+  @Test
+  void namesAnOverdueRotationAsTheActionDoes() throws Exception {
+    configureEmbedded("");
+    deploy();
+    backUp();
+    configureEmbedded("latchkey.keysets.orders.rotation.period=1ms");
+
+    assertThat(List.of(latchkey("status"), action("action=status")))
+        .allSatisfy(
+            run ->
+                assertThat(run.out())
+                    .containsOnlyOnce("overdue since")
+                    .contains("Rotation of orders: overdue since", "Keep an instance running")
+                    .doesNotContain("Due:"));
   }
 
   @Test
