@@ -120,6 +120,10 @@ public final class StoredStatus {
     }
     facts.add(
         "Last backup: " + lastBackup().map(it -> TimeText.of(it, now)).orElse("none is known"));
+    if (stored.values().stream().anyMatch(StoredKeyset::lacksBackupKey)) {
+      facts.add(
+          "Not compared: the key pair of that backup. The command cannot read the key in latchkey.backup.public-key.");
+    }
     stored.forEach(
         (name, each) ->
             UnderWay.overdue(name, each.status(), now)

@@ -179,6 +179,23 @@ class StatusCommandIntegrationTests {
   }
 
   @Test
+  void comparesTheKeyPairOfTheBackupOrSaysThatItCannot() throws Exception {
+    configureEmbedded("");
+    deploy();
+    backUp();
+    String complete = latchkey("status").out();
+    Path key = project.resource("backup-key.json");
+
+    Files.delete(key);
+    String withoutKey = latchkey("status").out();
+    latchkey("backup", "keygen", "--private-key", home.resolve("other.json"), "--public-key", key);
+
+    assertThat(complete).contains("no problem").doesNotContain("Not compared");
+    assertThat(withoutKey).contains("no problem", "Not compared: the key pair");
+    assertThat(status(1)).contains("another key pair").doesNotContain("Not compared");
+  }
+
+  @Test
   void agreesWithTheActionUnderTheAuditorsPolicy() throws Exception {
     BaoServer bao = BaoServer.shared();
     String mount = bao.mountKv(2);

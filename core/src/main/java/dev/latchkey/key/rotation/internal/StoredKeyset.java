@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the stored documents of a keyset say about it.
  *
+ * @param lacksBackupKey whether the key pair of the last backup was not compared
  * @param readAt the store's time
  * @param isVerified whether the keyset was unwrapped, which authenticates its metadata
  * @param dependsOnTables whether its unique indexes decide when it rotates, so that its next step
@@ -22,6 +23,7 @@ public record StoredKeyset(
     RunState run,
     KeyHistory history,
     @Nullable Instant lastBackup,
+    boolean lacksBackupKey,
     Instant readAt,
     boolean isVerified,
     boolean dependsOnTables) {

@@ -135,6 +135,7 @@ public record StoredKeysets(
         data.runs().state(),
         owns ? history(id, status.metadata()) : KeyHistory.NONE,
         backup == null ? null : backup.createdAt(),
+        backup != null && backups != null && backups.recipient() == null,
         now,
         stored.isVerified(),
         dependsOnTables);
