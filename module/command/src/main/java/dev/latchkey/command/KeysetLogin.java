@@ -42,8 +42,9 @@ final class KeysetLogin implements AutoCloseable {
   /** Fails as {@link ApplicationKeysets#connect} does. */
   void connect(Backend store) {
     ConfigurableEnvironment environment = project.environment();
+    String ifUnset = "Set it as in the application's deployment.";
     new ApplicationKeysets(environment)
-        .connect(store, () -> database(withSecrets(environment), null));
+        .connect(store, () -> database(withSecrets(environment), null, ifUnset));
   }
 
   /**
@@ -53,8 +54,10 @@ final class KeysetLogin implements AutoCloseable {
    */
   void connectToRead(Backend store, @Nullable String username) {
     ConfigurableEnvironment environment = project.environment();
+    String ifUnset =
+        "Set it. If it is part of the login, you can instead pass --username for a user that may read the table of the keysets.";
     new ApplicationKeysets(environment)
-        .connectToRead(store, () -> database(withSecrets(environment), username));
+        .connectToRead(store, () -> database(withSecrets(environment), username, ifUnset));
   }
 
   /** Whether the database has refused the login, or did not answer. */
@@ -68,13 +71,14 @@ final class KeysetLogin implements AutoCloseable {
     return environment;
   }
 
-  private DataSource database(ConfigurableEnvironment environment, @Nullable String username) {
+  private DataSource database(
+      ConfigurableEnvironment environment, @Nullable String username, String ifUnset) {
     try {
       return watched(new ApplicationDatabase(project, console).open(environment, username));
     } catch (PlaceholderResolutionException ex) {
       throw new LatchkeyException(
           "spring.datasource refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),
-          "Set it as in the application's deployment.");
+          ifUnset);
     }
   }
 

@@ -262,6 +262,8 @@ class StatusCommandIntegrationTests {
     assertThat(status(1)).contains("Unverified: the keys of emails, orders, tokens");
     agreeThroughActions(3, 3);
 
+    shell.put("SPRING_DATASOURCE_PASSWORD", "${DB_PASSWORD}");
+    assertThat(latchkey("status").err()).contains("${DB_PASSWORD}", "pass --username");
     shell.remove("SPRING_DATASOURCE_PASSWORD");
     assertThat(latchkey("status").err()).contains("Pass --username");
     InputStream before = System.in;
