@@ -158,11 +158,11 @@ final class KafkaSecretIntegrationTests {
     List<String> command =
         new ArrayList<>(
             List.of(
+                "-Dlogging.level.root=info",
                 "-cp",
                 classPath,
                 Listener.class.getName(),
                 "--latchkey.action=status",
-                "--logging.level.root=info",
                 "--latchkey.page=" + output.resolve("page.html")));
     Stream.concat(Stream.of(properties()), Stream.of(own))
         .forEach(it -> command.add(command.indexOf("-cp"), "-D" + it));
