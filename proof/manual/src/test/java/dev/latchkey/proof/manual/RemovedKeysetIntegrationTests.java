@@ -190,9 +190,10 @@ class RemovedKeysetIntegrationTests {
       }
       backup = shop.backUp(instance);
     }
-    assertThat(run(lines(5, "java", "cards").get(0)))
-        .contains("disabled")
-        .doesNotContain("retired");
+    assertThat(run(lines(5, "java", "cards").get(0)).lines())
+        .filteredOn(it -> it.startsWith("cards "))
+        .anyMatch(it -> it.contains("disabled"))
+        .noneMatch(it -> it.contains("retired"));
     shop.properties.keySet().removeIf(it -> it.toString().contains(".cards"));
     shop.configure();
     assertThat(run(lines(5, "java", "cards").get(1)))
