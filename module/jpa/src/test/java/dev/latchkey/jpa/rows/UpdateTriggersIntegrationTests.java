@@ -374,7 +374,7 @@ class UpdateTriggersIntegrationTests {
     run(
         Application.version(limited("select, insert, update"), keys, Account.class)
             .withPropertyValues(
-                "latchkey.keysets.cards.rotation.decrypt-for=30d",
+                "latchkey.keysets.cards.template=AES256_GCM",
                 "latchkey.fields.plaintext.account.iban=" + ibanMode,
                 "latchkey.fields.plaintext.account.note=accept",
                 "latchkey.fields.plaintext.account.pin=accept"),
