@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,11 +34,25 @@ import org.springframework.mock.env.MockEnvironment;
 class NewKeysetsTests {
 
   private static final byte[] TEXT = {1, 2, 3};
+  private static final String TEMPORARY = "java.io.tmpdir";
 
   @TempDir(factory = Lasting.class)
   private Path root;
 
   @TempDir private Path home;
+
+  private final String temporary = System.getProperty(TEMPORARY);
+
+  /** The checkout, and with it {@link #root}, may itself be below the temporary directory. */
+  @BeforeEach
+  void treatOnlyTheHomeAsTemporary() {
+    System.setProperty(TEMPORARY, home.toString());
+  }
+
+  @AfterEach
+  void restoreTheTemporaryDirectory() {
+    System.setProperty(TEMPORARY, temporary);
+  }
 
   @ParameterizedTest
   @CsvSource({"shop, shop-api, shop", "'', shop, application", "shop, '', shop"})
