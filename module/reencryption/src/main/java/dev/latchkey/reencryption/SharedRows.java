@@ -76,7 +76,8 @@ final class SharedRows {
             run,
             new TablePages.Source<>(
                 leader, own.associatedData(), ofAttributes.contains(first.data())),
-            List.of()));
+            /* indexes= */ List.of(),
+            /* earlier= */ List.of()));
     List<Part<?>> all =
         tables.getOrDefault(Table.of(leader), List.of(first)).stream()
             .filter(it -> !finished.contains(it))
@@ -102,7 +103,7 @@ final class SharedRows {
           if (members.size() == 1 && !own.writer().leads()) {
             return List.of();
           }
-          members.add(member(part, rows.foundBy(leader), indexes, gates));
+          members.add(member(part, rows.foundBy(leader), indexes, members, gates));
           together.add(part.data());
         } catch (RuntimeException ex) { // its own pass reports that
           logger.debug("The {} get their own pass: {}", rows.what(), ex.getClass().getName());
@@ -115,7 +116,11 @@ final class SharedRows {
   }
 
   private <I> Member<I> member(
-      Part<?> part, Rows.OfColumn<I> rows, List<String> indexes, RunGates gates) {
+      Part<?> part,
+      Rows.OfColumn<I> rows,
+      List<String> indexes,
+      List<Member<I>> earlier,
+      RunGates gates) {
     boolean decrypts = part.data().decrypts();
     Rows.OfColumn<I> reviewed = (Rows.OfColumn<I>) gates.reviewed(rows, decrypts);
     return new Member<>(
@@ -126,7 +131,8 @@ final class SharedRows {
             rows.column(),
             gates.reviewed(rows, associatedData(rows, indexes), decrypts),
             ofAttributes.contains(part.data())),
-        indexes);
+        indexes,
+        earlier);
   }
 
   /** An index whose pass is over is not computed again, so the attribute has to check it. */

@@ -13,14 +13,10 @@ import dev.latchkey.reencryption.internal.jdbc.Values;
 import dev.latchkey.reencryption.internal.jdbc.Write;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +47,9 @@ final class TablePass<I> {
     final Rows.OfColumn<I> rows;
     final Run<I> run;
 
-    private final String name;
+    private final int place;
     private final TablePages.Source<I> source;
-    private final List<String> indexes;
+    private final List<Member<I>> indexes;
     private long keyOfPage;
     private boolean hasLeft;
 
@@ -63,19 +59,22 @@ final class TablePass<I> {
      * @param source reads its values for an update that also writes their indexes
      * @param indexes the columns that must be right in a row, at the latest when this one is
      *     written
+     * @param earlier the members that precede it, which include those columns
      */
     Member(
         Part<?> part,
         Rows.OfColumn<I> rows,
         Run<I> run,
         TablePages.Source<I> source,
-        List<String> indexes) {
+        List<String> indexes,
+        List<Member<I>> earlier) {
       this.part = part;
       this.rows = rows;
       this.run = run;
-      this.name = rows.column().sql().column();
+      this.place = earlier.size();
       this.source = source;
-      this.indexes = indexes;
+      this.indexes =
+          earlier.stream().filter(it -> indexes.contains(it.rows.column().sql().column())).toList();
     }
 
     boolean hasLeft() {
@@ -148,8 +147,7 @@ final class TablePass<I> {
   }
 
   private void attempt(Member<I> member, Runnable step) {
-    member.hasLeft |=
-        members.stream().anyMatch(index -> index.hasLeft && member.indexes.contains(index.name));
+    member.hasLeft |= member.indexes.stream().anyMatch(Member::hasLeft);
     try {
       if (!member.hasLeft) {
         step.run();
@@ -168,7 +166,7 @@ final class TablePass<I> {
     List<StoredRow<I>> reviewed =
         member.source.data().reviewed(member.rows.column(), values(member, read));
     for (int i = 0; i < read.size(); i++) {
-      read.get(i).values.put(member.name, reviewed.get(i));
+      read.get(i).cell(member).value = reviewed.get(i);
     }
   }
 
@@ -177,15 +175,15 @@ final class TablePass<I> {
    * is computed when its row is read, and its key may have been retired since.
    */
   private List<Row> open(Member<I> member, List<Row> rows, Pages.AssociatedData data) {
-    List<Row> open = rows.stream().filter(it -> !it.done.contains(member)).toList();
+    List<Row> open = rows.stream().filter(it -> !it.cell(member).isDone).toList();
     if (member.keyOfPage != member.part.data().primaryKeyId()) {
       open.forEach(each -> each.forget(member));
     }
-    List<Row> unread = open.stream().filter(it -> !it.values.containsKey(member.name)).toList();
+    List<Row> unread = open.stream().filter(it -> it.cell(member).value == null).toList();
     List<StoredRow<I>> read =
         Pages.withIds(member.rows.column(), unread.stream().map(it -> it.id).toList(), data);
     for (int i = 0; i < unread.size(); i++) {
-      unread.get(i).values.put(member.name, read.get(i));
+      unread.get(i).cell(member).value = read.get(i);
     }
     return open;
   }
@@ -212,7 +210,7 @@ final class TablePass<I> {
     List<Row> changing = changes.stream().map(it -> requireNonNull(rows.get(it.row()))).toList();
     if (!changing.isEmpty() && member.rows.writer().joins(changes)) {
       changing.forEach(each -> each.index(member));
-      for (Member<I> later : members.subList(members.indexOf(member) + 1, members.size())) {
+      for (Member<I> later : members.subList(member.place + 1, members.size())) {
         attempt(later, () -> join(later, open(later, changing, later.source.data())));
       }
     }
@@ -236,7 +234,7 @@ final class TablePass<I> {
     for (Row each : rows) {
       // replacing null with null lets a row share a statement with rows that have a value
       if (changes && !each.hasValue(member) && column.sql().otherSources().isEmpty()) {
-        each.joined.put(member, new Write<>(column, each.value(member), null));
+        each.cell(member).joined = new Write<>(column, each.value(member), null);
       }
     }
   }
@@ -259,53 +257,73 @@ final class TablePass<I> {
         cause.getClass().getName());
   }
 
+  /** What is known about one column of a row. */
+  private static final class Cell<I> {
+
+    /** Null if it has yet to be read. */
+    @Nullable StoredRow<I> value;
+
+    /** Its part in the update that is being prepared for an earlier column. */
+    @Nullable Write<I> joined;
+
+    /** For an index that is right, or will be after that update, the value that it belongs to. */
+    @Nullable Object indexed;
+
+    boolean isDone;
+
+    Cell(@Nullable StoredRow<I> value) {
+      this.value = value;
+    }
+  }
+
   /** What is known about one row of a batch. */
   private final class Row {
 
     private final I id;
-    private final Map<String, StoredRow<I>> values;
-    private final Set<Member<I>> done = new HashSet<>();
-
-    /** The later columns in the update that is being prepared. */
-    private final Map<Member<I>, Write<I>> joined = new LinkedHashMap<>();
-
-    /** For each index that is right, or will be after that update, the value that it belongs to. */
-    private final Map<String, Object> indexed = new HashMap<>();
-
+    private final List<Cell<I>> cells = new ArrayList<>(members.size());
     private boolean isCommitted;
 
     Row(TablePages.Row<I> read) {
       this.id = read.id();
-      this.values = new HashMap<>(read.values());
+      for (int i = 0; i < members.size(); i++) {
+        cells.add(new Cell<>(read.values().get(i)));
+      }
+    }
+
+    Cell<I> cell(Member<I> member) {
+      return cells.get(member.place);
     }
 
     StoredRow<I> value(Member<I> member) {
-      return requireNonNull(values.get(member.name));
+      return requireNonNull(cell(member).value);
     }
 
     boolean hasValue(Member<I> member) {
-      StoredRow<I> value = values.get(member.name);
+      StoredRow<I> value = cell(member).value;
       return value != null && !value.isNull();
     }
 
     /** Keeps a failure: a review of fewer rows could trust a value that it has just doubted. */
     void forget(Member<I> member) {
-      values.computeIfPresent(member.name, (name, it) -> it.failure() == null ? null : it);
+      Cell<I> cell = cell(member);
+      if (cell.value != null && cell.value.failure() == null) {
+        cell.value = null;
+      }
     }
 
     void index(Member<I> member) {
       Object source = value(member).source();
       if (source != null) {
-        indexed.put(member.name, source);
+        cell(member).indexed = source;
       }
     }
 
     /** A search finds a ciphertext only by its index, which must be of exactly this value. */
     boolean isIndexed(Member<I> member) {
       StoredRow<I> value = value(member);
-      for (String index : member.indexes) {
+      for (Member<I> index : member.indexes) {
         Object source = value.source() == null ? value.stored() : value.source();
-        if (!Values.areSame(indexed.get(index), source)) {
+        if (!Values.areSame(cell(index).indexed, source)) {
           return false;
         }
       }
@@ -326,7 +344,7 @@ final class TablePass<I> {
       }
       if (Arrays.equals(bytes, value.bytes())) {
         index(member);
-        done.add(member);
+        cell(member).isDone = true;
         member.run.count(value, /* isWritten= */ false);
         return false;
       }
@@ -334,32 +352,42 @@ final class TablePass<I> {
       Write<I> write = member.rows.writer().joinable(value, bytes);
       if (write != null) {
         index(member);
-        joined.put(member, write);
+        cell(member).joined = write;
       }
       return write != null;
     }
 
     Joint<I> joint() {
-      return new Joint<>(List.copyOf(joined.values()), () -> isCommitted = true);
+      List<Write<I>> later = new ArrayList<>(cells.size());
+      for (Cell<I> each : cells) {
+        if (each.joined != null) {
+          later.add(each.joined);
+        }
+      }
+      return new Joint<>(later, () -> isCommitted = true);
     }
 
     /** If the update with later columns has failed, any value may have changed. */
     void afterUpdate(Member<I> first) {
       if (isCommitted) {
-        for (Member<I> each : joined.keySet()) {
-          done.add(each);
-          if (hasValue(each)) {
-            each.run.count(value(each), /* isWritten= */ true);
-          }
-        }
-      } else if (joined.isEmpty()) {
-        indexed.remove(first.name);
+        members.forEach(this::endIfJoined);
+      } else if (cells.stream().allMatch(each -> each.joined == null)) {
+        cell(first).indexed = null;
       } else {
-        indexed.clear();
+        cells.forEach(each -> each.indexed = null);
         members.forEach(this::forget);
       }
-      joined.clear();
+      cells.forEach(each -> each.joined = null);
       isCommitted = false;
+    }
+
+    private void endIfJoined(Member<I> member) {
+      if (cell(member).joined != null) {
+        cell(member).isDone = true;
+        if (hasValue(member)) {
+          member.run.count(value(member), /* isWritten= */ true);
+        }
+      }
     }
   }
 }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.fields.internal.codec.FieldCodec;
 import dev.latchkey.fields.internal.codec.UnfaithfulValueException;
 import dev.latchkey.internal.problem.MissingKeys;
+import dev.latchkey.key.internal.KeyIds;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.util.Arrays;
@@ -386,7 +387,8 @@ public record ValueCipher<T>(
   }
 
   private boolean namesKey(byte[] ciphertext) {
-    return contexts.stream().anyMatch(each -> each.keys().ids().keyId(ciphertext).isPresent());
+    long key = KeyIds.ofPrefix(ciphertext);
+    return key != KeyIds.NONE && contexts.stream().anyMatch(it -> it.keys().ids().identifies(key));
   }
 
   private byte[] ciphertext(byte[] stored, StoredForm form) {

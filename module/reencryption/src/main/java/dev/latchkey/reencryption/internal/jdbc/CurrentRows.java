@@ -23,22 +23,10 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
 
   /**
    * @param isPadded whether the column fills text with spaces
-   * @param later the further columns, by name
+   * @param later the further columns, in their order
    */
   record Current(
-      @Nullable Object value,
-      @Nullable Object source,
-      boolean isPadded,
-      Map<String, Current> later) {
-
-    boolean holdsLaterValuesOf(Write<?> write) {
-      for (Write<?> each : write.later()) {
-        if (!Objects.requireNonNull(later.get(each.name())).holds(each.value())) {
-          return false;
-        }
-      }
-      return true;
-    }
+      @Nullable Object value, @Nullable Object source, boolean isPadded, List<Current> later) {
 
     boolean holds(@Nullable Object written) {
       if (isPadded && value instanceof String padded && written instanceof String text) {
@@ -55,8 +43,26 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
 
   CurrentRows<I> withLaterColumnsOf(List<Write<I>> writes) {
     Map<String, Column<I>> columns = new HashMap<>();
-    writes.forEach(write -> write.later().forEach(each -> columns.put(each.name(), each.column())));
+    for (int i = 0; i < writes.size(); i++) {
+      if (i == 0 || !writes.get(i).hasLaterColumnsOf(writes.get(i - 1))) {
+        writes.get(i).later().forEach(each -> columns.put(each.name(), each.column()));
+      }
+    }
     return new CurrentRows<>(column, List.copyOf(columns.values()), connection);
+  }
+
+  /** Whether a row that was read here has what an update has stored in later columns. */
+  boolean holdsLaterValues(Current row, Write<I> write) {
+    for (Write<I> each : write.later()) {
+      int place = 0;
+      while (!later.get(place).sql().column().equals(each.name())) {
+        place++;
+      }
+      if (!row.later.get(place).holds(each.value())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -118,11 +124,11 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
       }
       int sourceType = isComputed ? types.getColumnType(index + 1) : Types.NULL;
       while (row.next()) {
-        Map<String, Current> others = new HashMap<>();
+        List<Current> others = new ArrayList<>(later.size());
         int next = isPadded.length - later.size();
         for (Column<I> each : later) {
           Object value = each.encoding().read(row, next);
-          others.put(each.sql().column(), new Current(value, null, isPadded[next++], Map.of()));
+          others.add(new Current(value, null, isPadded[next++], List.of()));
         }
         found
             .computeIfAbsent(IdColumns.key(id.values(id.read(row))), key -> new ArrayList<>(1))

@@ -4,9 +4,8 @@ import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +25,11 @@ public final class TablePages<I> {
   /**
    * A row of the table.
    *
-   * @param values those that have been read, also if they are null, by the names of their columns
+   * @param values one for each column, in their order; null if the column was not selected
    */
-  public record Row<I>(I id, Map<String, StoredRow<I>> values) {}
+  public record Row<I>(I id, List<@Nullable StoredRow<I>> values) {}
 
+  private final List<Source<I>> columns;
   private final List<Source<I>> selected;
   private final Column<I> table;
   private final Pages<I> pages;
@@ -54,6 +54,7 @@ public final class TablePages<I> {
     }
     List<JdbcColumnSql<?>> others =
         columns.stream().skip(1).<JdbcColumnSql<?>>map(it -> it.column.sql()).toList();
+    this.columns = columns;
     this.selected = isShared ? attributes : List.of(first);
     this.table = new Column<>(sql.along(others), first.column.encoding(), first.column.route());
     this.pages =
@@ -77,10 +78,12 @@ public final class TablePages<I> {
     for (Source<I> each : selected) {
       readers.add(Pages.reader(each.column, table.sql(), result, each.data));
     }
+    int[] places = selected.stream().mapToInt(columns::indexOf).toArray();
     return id -> {
-      Map<String, StoredRow<I>> values = new HashMap<>();
-      for (int i = 0; i < readers.size(); i++) {
-        values.put(selected.get(i).column.sql().column(), readers.get(i).read(id));
+      List<@Nullable StoredRow<I>> values =
+          new ArrayList<>(Collections.nCopies(columns.size(), null));
+      for (int i = 0; i < places.length; i++) {
+        values.set(places[i], readers.get(i).read(id));
       }
       return StoredRow.empty(id, new Row<>(id, values));
     };

@@ -115,7 +115,7 @@ final class Update<I> implements AutoCloseable {
             : written.read(idsAfter(writes));
     List<Outcome> outcomes = new ArrayList<>(writes.size());
     for (int i = 0; i < writes.size(); i++) {
-      outcomes.add(outcome(writes.get(i), counts[i], found.get(i), writes.size() == 1));
+      outcomes.add(outcome(writes.get(i), counts[i], found.get(i), written, writes.size() == 1));
     }
     if (outcomes.stream().noneMatch(Outcome::rollsBack)) {
       connection.commit();
@@ -126,7 +126,8 @@ final class Update<I> implements AutoCloseable {
   /**
    * @param count how many rows were updated; negative if the driver does not report it
    */
-  private static Outcome outcome(Write<?> write, int count, List<Current> found, boolean isAlone) {
+  private Outcome outcome(
+      Write<I> write, int count, List<Current> found, CurrentRows<I> reader, boolean isAlone) {
     if (count > 1 || found.size() > 1) {
       return Outcome.AMBIGUOUS;
     }
@@ -135,7 +136,7 @@ final class Update<I> implements AutoCloseable {
     }
     Current row = found.get(0);
     if (row.holds(write.value())) {
-      if (!row.holdsLaterValuesOf(write)) {
+      if (!reader.holdsLaterValues(row, write)) {
         return Outcome.ALTERED;
       }
       return count == 0 ? Outcome.OVERTAKEN : Outcome.REPLACED;
@@ -149,10 +150,13 @@ final class Update<I> implements AutoCloseable {
   /** Sends one statement for each set of columns. A row changes only if all of them are as read. */
   private int[] compareAndSet(List<Write<I>> writes) throws SQLException {
     Map<List<String>, List<Integer>> alike = new LinkedHashMap<>();
+    List<Integer> group = new ArrayList<>();
     for (int i = 0; i < writes.size(); i++) {
-      List<String> names = new ArrayList<>();
-      writes.get(i).later().forEach(each -> names.add(each.name()));
-      alike.computeIfAbsent(names, key -> new ArrayList<>()).add(i);
+      if (i == 0 || !writes.get(i).hasLaterColumnsOf(writes.get(i - 1))) {
+        List<String> names = writes.get(i).later().stream().map(Write::name).toList();
+        group = alike.computeIfAbsent(names, _ -> new ArrayList<>());
+      }
+      group.add(i);
     }
     int[] counts = new int[writes.size()];
     for (List<Integer> rows : alike.values()) {
@@ -166,9 +170,7 @@ final class Update<I> implements AutoCloseable {
 
   private int[] compareAndSetAlike(List<Write<I>> writes) throws SQLException {
     List<Assigned> columns =
-        IntStream.range(0, writes.get(0).width())
-            .mapToObj(i -> assigned(parts(writes, i)))
-            .toList();
+        IntStream.range(0, writes.get(0).width()).mapToObj(i -> assigned(writes, i)).toList();
     ArrayUpdate arrays = dialect.arrayUpdate(writes.get(0).row().id().getClass());
     if (arrays != null && writes.size() > 1) {
       return compareAndSetAll(writes, arrays, columns);
@@ -190,9 +192,10 @@ final class Update<I> implements AutoCloseable {
     return writes.stream().map(each -> each.part(index)).toList();
   }
 
-  private Assigned assigned(List<Write<I>> values) {
-    Column<I> of = values.get(0).column();
-    return new Assigned(of.sql(), of.encoding().isText(), isSourceText(values));
+  private Assigned assigned(List<Write<I>> writes, int index) {
+    Column<I> of = writes.getFirst().part(index).column();
+    boolean isSourceText = of.sql().isComputed() && isSourceText(parts(writes, index));
+    return new Assigned(of.sql(), of.encoding().isText(), isSourceText);
   }
 
   private List<String> stampedColumns() throws SQLException {

@@ -33,6 +33,14 @@ public record Write<I>(
     return index == 0 ? this : later.get(index - 1);
   }
 
+  boolean hasLaterColumnsOf(Write<I> other) {
+    boolean areSame = later.size() == other.later.size();
+    for (int i = 0; areSame && i < later.size(); i++) {
+      areSame = later.get(i).name().equals(other.later.get(i).name());
+    }
+    return areSame;
+  }
+
   @Override
   public String toString() {
     return "Write[%s]".formatted(name());
