@@ -1,5 +1,7 @@
 package dev.latchkey.fields.internal.rows;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.fields.internal.value.CiphertextCondition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.internal.Printable;
@@ -21,15 +23,18 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +67,13 @@ public final class RowGroups<I> {
    */
   public record Group(Content content, long key, long rows, IntFunction<List<String>> ids) {}
 
+  /**
+   * The texts that begin like most ciphertexts of an earlier range, and so name the same key. A key
+   * has four heads in Base64, so without this group, the database would sort and send up to 4^n
+   * combinations for n columns.
+   */
+  private record Usual(long key, Filter rows) {}
+
   private final Column<I> column;
 
   private final JdbcColumnSql<I> sql;
@@ -71,6 +83,8 @@ public final class RowGroups<I> {
   private final Filter isCiphertext;
 
   private final StoredForm form;
+
+  private @Nullable Usual usual;
 
   private RowGroups(Column<I> column, Syntax syntax, StoredForm form) {
     this.column = column;
@@ -130,7 +144,9 @@ public final class RowGroups<I> {
     return syntax.comparesBytes() && !hasOwnEncoding;
   }
 
-  /** What the rows of a group have in common. The head is in hexadecimal. */
+  /**
+   * What the rows of a group have in common. The head is in hexadecimal; the usual rows have none.
+   */
   private record Kind(Content content, @Nullable String head) {}
 
   /** The database sends a row for each combination of groups, and no beginning of a plaintext. */
@@ -182,15 +198,19 @@ public final class RowGroups<I> {
             : isCiphertext;
     String condition = quick.conditions().get(0);
     parameters.addAll(quick.parameters());
-    parameters.addAll(sql.isComputed() ? List.of() : quick.parameters());
+    String head = head();
+    if (!sql.isComputed()) {
+      String ifUsual = "";
+      if (usual != null) {
+        ifUsual = "when %s then null ".formatted(usual.rows.conditions().get(0));
+        parameters.addAll(usual.rows.parameters());
+      }
+      head = "case %swhen %s then %s end".formatted(ifUsual, condition, head);
+      parameters.addAll(quick.parameters());
+    }
     return ("case when %2$s is not null and %1$s then 'CIPHERTEXT' when %2$s is not null then 'PLAINTEXT'"
             + " when %3$s then 'NULL' end as c%5$s, %4$s as h%5$s")
-        .formatted(
-            condition,
-            sql.source(),
-            sql.hasValue(),
-            sql.isComputed() ? head() : "case when %s then %s end".formatted(condition, head()),
-            number);
+        .formatted(condition, sql.source(), sql.hasValue(), head, number);
   }
 
   private List<Group> groups(Filter range, Map<Kind, Long> counts) {
@@ -198,11 +218,35 @@ public final class RowGroups<I> {
     counts.forEach(
         (kind, count) -> {
           byte[] head = kind.head == null ? null : HexFormat.of().parseHex(kind.head);
-          Filter rows = range.and(with(kind.content)).and(beginningWith(head));
-          long key = head == null ? KeyIds.NONE : keyOf(head);
+          Usual known = head == null && kind.content == Content.CIPHERTEXT ? usual : null;
+          Filter rows =
+              range.and(with(kind.content)).and(known == null ? beginningWith(head) : known.rows);
+          long key = known != null ? known.key : head == null ? KeyIds.NONE : keyOf(head);
           groups.add(new Group(kind.content, key, count, most -> firstIds(rows, most)));
         });
+    if (usual == null
+        && form == StoredForm.TEXT
+        && column.encoding().isText()
+        && !sql.isComputed()) {
+      usual =
+          groups.stream()
+              .filter(each -> each.key != KeyIds.NONE)
+              .max(Comparator.comparingLong(Group::rows))
+              .map(largest -> usualAmong(counts.keySet(), largest.key))
+              .orElse(null);
+    }
     return groups;
+  }
+
+  private Usual usualAmong(Set<Kind> kinds, long key) {
+    List<String> heads =
+        kinds.stream()
+            .flatMap(each -> Stream.ofNullable(each.head))
+            .map(HexFormat.of()::parseHex)
+            .filter(head -> keyOf(head) == key)
+            .map(head -> new String(head, UTF_8))
+            .toList();
+    return new Usual(key, syntax.beginsWith(sql.column(), heads));
   }
 
   private String head() {
