@@ -42,8 +42,14 @@ record Case(String name, int size, String unit, Kind kind, Sized work, Sized bas
     return kind == Kind.TWIN ? size : 10 * size;
   }
 
-  /** Returns the ratio of two costs, which is 10 for work that grows in proportion to its size. */
+  /**
+   * Returns the ratio of two costs, which is 10 for work that grows in proportion to its size. It
+   * is NaN if the noise hides the work behind the fixed cost.
+   */
   double ratio(double large, double usual, double ofOne) {
+    if (Math.min(large, usual) <= ofOne) {
+      return Double.NaN;
+    }
     return kind == Kind.GROWING
         ? 10 * ((large - ofOne) / (largeSize() - 1)) / ((usual - ofOne) / (size - 1))
         : large / usual;

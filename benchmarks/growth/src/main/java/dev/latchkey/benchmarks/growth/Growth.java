@@ -28,12 +28,14 @@ public final class Growth {
   public static void main(String[] arguments) throws Exception {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
     List<String> names = Stream.of(arguments).skip(1).toList();
+    List<String> known = new ArrayList<>();
     int measured = 0;
     List<Exception> failures = new ArrayList<>();
     System.out.println(Meter.HEADING);
     for (Function<Applications, List<Case>> subject : SUBJECTS) {
       try (Applications applications = new Applications()) {
         for (Case each : subject.apply(applications)) {
+          known.add(each.name());
           if (names.isEmpty() || names.stream().anyMatch(each.name()::startsWith)) {
             try {
               System.out.println(Meter.measure(each, rounds));
@@ -52,7 +54,7 @@ public final class Growth {
     }
     if (measured == 0) {
       throw new IllegalArgumentException(
-          "No case begins with %s. The names are in benchmarks/README.md.".formatted(names));
+          "No case begins with %s. The cases are %s.".formatted(names, known));
     }
   }
 }

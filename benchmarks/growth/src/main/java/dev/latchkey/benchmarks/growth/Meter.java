@@ -1,6 +1,7 @@
 package dev.latchkey.benchmarks.growth;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
 import dev.latchkey.benchmarks.growth.Case.Kind;
 import dev.latchkey.benchmarks.growth.Case.Work;
 import java.lang.management.ManagementFactory;
@@ -10,8 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import javax.management.JMException;
-import javax.management.ObjectName;
 
 /**
  * Runs the sizes of a case in turns. It measures the whole process, since a startup and the command
@@ -53,16 +52,20 @@ final class Meter {
         sorted(warm, it -> measured.ratio(it.large.bytes, it.usual.bytes, it.ofOne.bytes));
     return String.format(
         Locale.ROOT,
-        "| `%s` | %,d %s | %s and %s | %.1f | %.1f to %.1f | %.1f |",
+        "| `%s` | %,d %s | %s and %s | %s | %s to %s | %s |",
         measured.name(),
         measured.size(),
         measured.unit(),
         millis(sorted(warm, it -> it.usual.nanos)[rounds / 2]),
         millis(sorted(warm, it -> it.large.nanos)[rounds / 2]),
-        times[rounds / 2],
-        times[0],
-        times[rounds - 1],
-        bytes[rounds / 2]);
+        text(times[rounds / 2]),
+        text(times[0]),
+        text(times[rounds - 1]),
+        text(bytes[rounds / 2]));
+  }
+
+  private static String text(double ratio) {
+    return Double.isNaN(ratio) ? "unknown" : String.format(Locale.ROOT, "%.1f", ratio);
   }
 
   private static Cost cost(Work work) throws Exception {
@@ -87,12 +90,8 @@ final class Meter {
     return now;
   }
 
-  /** Java has this attribute since 17.0.9, but its API for that release does not. */
-  private static long allocated() throws JMException {
-    return (Long)
-        ManagementFactory.getPlatformMBeanServer()
-            .getAttribute(
-                new ObjectName(ManagementFactory.THREAD_MXBEAN_NAME), "TotalThreadAllocatedBytes");
+  private static long allocated() {
+    return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
   }
 
   private static double[] sorted(List<Round> rounds, ToDoubleFunction<Round> figure) {

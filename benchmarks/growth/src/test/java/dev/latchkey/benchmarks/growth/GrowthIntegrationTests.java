@@ -49,4 +49,12 @@ class GrowthIntegrationTests {
     assertThat(growing.ratio(1000 + 200, 1000 + 20, 1000 + 1)).isEqualTo(10);
     assertThat(growing.ratio(1000 + 200 * 200, 1000 + 20 * 20, 1000 + 1)).isGreaterThan(90);
   }
+
+  @Test
+  void hasNoRatioIfTheFixedCostHidesTheWork() {
+    Case growing = Case.growing("any", 20, "items", size -> () -> {});
+
+    assertThat(growing.ratio(1200, 1000, 1000)).isNaN();
+    assertThat(growing.ratio(1200, 990, 1000)).isNaN();
+  }
 }
