@@ -22,6 +22,7 @@
 #   benchmarks/run.sh signatures [rounds]
 #   benchmarks/run.sh start-up [rounds [paths [latency]]]
 #   benchmarks/run.sh tokens [rounds]
+#   benchmarks/run.sh [--conscrypt] virtual-threads [rounds]
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -83,6 +84,7 @@ case $what in
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
   tokens) main=dev.latchkey.benchmarks.Tokens ;;
+  virtual-threads) main=dev.latchkey.benchmarks.VirtualThreads ;;
   *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 

@@ -27,6 +27,12 @@ class BenchmarksIntegrationTests {
 
   @Test
   @Tag("thorough") // measures for seconds
+  void measuresCallsOnVirtualThreads() throws Exception {
+    assertThat(output(VirtualThreads::main, "1")).containsPattern("Absent \\| [\\d.]+ \\(");
+  }
+
+  @Test
+  @Tag("thorough") // measures for seconds
   void measuresRotations() throws Exception {
     assertThat(
             output(
