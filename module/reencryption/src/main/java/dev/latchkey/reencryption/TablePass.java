@@ -73,8 +73,14 @@ final class TablePass<I> {
       this.run = run;
       this.place = earlier.size();
       this.source = source;
-      this.indexes =
-          earlier.stream().filter(it -> indexes.contains(it.rows.column().sql().column())).toList();
+      this.indexes = indexes.stream().map(name -> named(name, earlier)).toList();
+    }
+
+    private static <I> Member<I> named(String column, List<Member<I>> members) {
+      return members.stream()
+          .filter(each -> each.rows.column().sql().column().equals(column))
+          .findFirst()
+          .orElseThrow();
     }
 
     boolean hasLeft() {

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.fields.internal.codec.FieldCodec;
 import dev.latchkey.fields.internal.codec.UnfaithfulValueException;
 import dev.latchkey.internal.problem.MissingKeys;
-import dev.latchkey.key.internal.KeyIds;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.util.Arrays;
@@ -387,8 +386,12 @@ public record ValueCipher<T>(
   }
 
   private boolean namesKey(byte[] ciphertext) {
-    long key = KeyIds.ofPrefix(ciphertext);
-    return key != KeyIds.NONE && contexts.stream().anyMatch(it -> it.keys().ids().identifies(key));
+    for (Context each : contexts) {
+      if (each.keys().ids().keyId(ciphertext).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private byte[] ciphertext(byte[] stored, StoredForm form) {

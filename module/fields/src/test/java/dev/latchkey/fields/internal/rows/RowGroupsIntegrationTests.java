@@ -1,9 +1,11 @@
 package dev.latchkey.fields.internal.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.fields.internal.rows.RowGroups.Content;
+import dev.latchkey.fields.internal.rows.RowGroups.Group;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
@@ -135,6 +137,43 @@ class RowGroupsIntegrationTests {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "POSTGRESQL,text",
+    "POSTGRESQL,char(80)",
+    "MARIADB,varchar(80)",
+    "MARIADB,char(80)",
+    "H2,varchar(80)",
+    "H2,char(80)"
+  })
+  void takesTheUsualKeyForOneGroupAndKeepsOtherTextsApart(Database database, String type) {
+    pool.setJdbcUrl(database.url());
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    jdbc.execute("drop table if exists grouped");
+    jdbc.execute("create table grouped (id int primary key, mail %s)".formatted(type));
+    List<String> others = List.of(text(8), "lk:AQAAAA", "lk:AQAAAA!", "LK:AQAAAAcA");
+    jdbc.batchUpdate(
+        "insert into grouped values (?, ?)",
+        IntStream.range(0, 104)
+            .mapToObj(id -> new Object[] {id, id < 100 ? text(7) : others.get(id - 100)})
+            .toList());
+    RowGroups<Integer> groups = RowGroups.of(column(sql("mail"), CiphertextEncoding.marked("lk:")));
+
+    assertThat(groups.in(Filter.of("id < 50"))).hasSize(4);
+    assertThat(groups.in(Filter.of("id >= 50")))
+        .extracting(Group::content, Group::key, Group::rows, it -> it.ids().apply(1))
+        .containsExactlyInAnyOrder(
+            tuple(Content.CIPHERTEXT, 7L, 50L, List.of("50")),
+            tuple(Content.CIPHERTEXT, 8L, 1L, List.of("100")),
+            tuple(Content.CIPHERTEXT, KeyIds.NONE, 1L, List.of("101")),
+            tuple(Content.CIPHERTEXT, KeyIds.NONE, 1L, List.of("102")),
+            tuple(Content.PLAINTEXT, KeyIds.NONE, 1L, List.of("103")));
+  }
+
+  private String text(long key) {
+    return "lk:" + Base64.getEncoder().encodeToString(output(key, 40));
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',
@@ -232,10 +271,7 @@ class RowGroupsIntegrationTests {
           case NULL -> null;
           case PLAINTEXT ->
               isText ? List.of("", "LK:AQAAAAcA", "é@x", "lk").get(id % 4) : output(7, 16);
-          case CIPHERTEXT ->
-              isText
-                  ? "lk:" + Base64.getEncoder().encodeToString(output(key, 40))
-                  : output(key, 40);
+          case CIPHERTEXT -> isText ? text(key) : output(key, 40);
         };
     byte[] index = indexKey == KeyIds.NONE ? null : output(indexKey, 21);
     if (value != null) {

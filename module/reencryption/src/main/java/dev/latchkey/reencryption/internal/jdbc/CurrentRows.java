@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +43,7 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
   }
 
   CurrentRows<I> withLaterColumnsOf(List<Write<I>> writes) {
-    Map<String, Column<I>> columns = new HashMap<>();
+    Map<String, Column<I>> columns = new LinkedHashMap<>();
     for (int i = 0; i < writes.size(); i++) {
       if (i == 0 || !writes.get(i).hasLaterColumnsOf(writes.get(i - 1))) {
         writes.get(i).later().forEach(each -> columns.put(each.name(), each.column()));
@@ -53,10 +54,10 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
 
   /** Whether a row that was read here has what an update has stored in later columns. */
   boolean holdsLaterValues(Current row, Write<I> write) {
+    int place = 0;
     for (Write<I> each : write.later()) {
-      int place = 0;
       while (!later.get(place).sql().column().equals(each.name())) {
-        place++;
+        place = (place + 1) % later.size(); // normally the next one
       }
       if (!row.later.get(place).holds(each.value())) {
         return false;
