@@ -64,10 +64,13 @@ final class DrillSettings {
           StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
           JSON);
 
-  /** A URL at the start of a text, or as the fallback of a placeholder there. */
+  /**
+   * A URL at the start of a text, or as the fallback of a placeholder there. A driver's name ends
+   * with a colon, unlike the table in a place of keys, such as {@code jdbc:latchkey_keysets/shop}.
+   */
   private static final Pattern URL =
       Pattern.compile(
-          "(\\$\\{[^}]*?:)?((jdbc|r2dbc):|(postgres(ql)?|mysql|mariadb|mongodb(\\+srv)?)://)");
+          "(\\$\\{[^}]*?:)?((jdbc|r2dbc):(?![^:$]*/)|(postgres(ql)?|mysql|mariadb|mongodb(\\+srv)?)://)");
 
   /** Only its name reveals an address that is a secret, or that is given in parts. */
   private static final Pattern NAME =

@@ -228,6 +228,23 @@ class DrillVariablesTests {
     assertThat(lackedOptions()).containsExactly("app.reports.jdbc-url", "spring.mongodb.uri");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:latchkey_keysets/shop, OTHER",
+    "jdbc:keys.latchkey_keysets/${spring.application.name:shop}, OTHER",
+    "${PLACE:jdbc:latchkey_keysets/shop}, OTHER",
+    "${PLACE}, PLACE",
+    "'', LATCHKEY_STORE_CREATEKEYSAT"
+  })
+  void takesNoPlaceOfKeysForADatabase(String configured, String variable) {
+    Map<String, Object> configuration =
+        Map.of("latchkey.store.create-keys-at", configured, "app.reports", "jdbc:${app.server}/a");
+
+    assertThat(override(Map.of(variable, "jdbc:latchkey_keysets/shop"), configuration, OPTION))
+        .isEmpty();
+    assertThat(lackedOptions()).containsExactly("app.reports");
+  }
+
   /** The properties for which the refusal asks for an option. */
   private List<String> lackedOptions() {
     return DrillDatabases.refusalIn(environment).stream()
