@@ -105,6 +105,13 @@ public final class PropertyLookups implements ImportedFields {
     reader.readImports();
   }
 
+  /** Returns whether an import that has not been read could set a property with a prefix. */
+  public boolean lacksImportOf(String prefix) {
+    return reader.unreadImports().stream()
+        .map(each -> each.imported().prefix())
+        .anyMatch(imported -> imported.startsWith(prefix) || prefix.startsWith(imported));
+  }
+
   /** Lets the properties follow their secrets from now on, if the application asks for that. */
   void followIfWanted(ConfigurableApplicationContext context, Supplier<Polling> polling) {
     if (followed != null) {

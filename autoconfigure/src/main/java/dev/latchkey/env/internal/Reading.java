@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Reads the imports and references of an environment, with paths in parallel. */
 final class Reading {
@@ -47,12 +48,13 @@ final class Reading {
       failIfIncomplete();
       return;
     }
-    readImports(unknown);
+    readImports(unknown, () -> needed(new ArrayList<>()).keySet());
     readReferences(each -> generates);
   }
 
-  /** Reads imports, together with the references that are known before the imports are read. */
-  void readImports(List<SecretConfigDataResource> unknown) {
+  /** Reads imports, together with references that are known before the imports are read. */
+  void readImports(
+      List<SecretConfigDataResource> unknown, Supplier<Set<SecretReference>> references) {
     if (unknown.isEmpty()) {
       return;
     }
@@ -66,7 +68,7 @@ final class Reading {
         });
     Set<SecretReference> together = new LinkedHashSet<>();
     needed.forEach(each -> together.add(each.imported().path()));
-    needed(new ArrayList<>()).keySet().forEach(each -> together.add(each.generating(null)));
+    references.get().forEach(each -> together.add(each.generating(null)));
     read(together);
     forEachImport(needed, this::take);
     failIfIncomplete();

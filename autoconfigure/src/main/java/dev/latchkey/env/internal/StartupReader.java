@@ -93,7 +93,7 @@ final class StartupReader {
   }
 
   void readImports() {
-    reading().readImports(unreadImports());
+    reading().readImports(unreadImports(), Set::of);
   }
 
   void startupIsOver() {
@@ -204,7 +204,7 @@ final class StartupReader {
     }
   }
 
-  private List<SecretConfigDataResource> unreadImports() {
+  List<SecretConfigDataResource> unreadImports() {
     return properties().imports().stream()
         .map(PropertySource::getSource)
         .filter(each -> imports.get(each.imported()) == null)

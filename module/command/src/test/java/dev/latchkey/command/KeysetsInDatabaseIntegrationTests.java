@@ -81,6 +81,15 @@ class KeysetsInDatabaseIntegrationTests {
   }
 
   @Test
+  void checkLogsInWithAnImportedPassword() {
+    shop.put("secret/login password", PASSWORD);
+    shop.put("secret/db password", "overridden");
+    shop.variables.put("SPRING_CONFIG_IMPORT", "latchkey:secret/login?prefix=spring.datasource.");
+
+    assertThat(shop.ok("check")).contains("keyset customers: will be created by the first startup");
+  }
+
+  @Test
   void checkWarnsOfAMissingTableWithSqlThatCreatesIt() {
     shop.variables.put("LATCHKEY_STORE_JDBC_INITIALIZESCHEMA", "embedded");
     assertThat(shop.ok("check")).contains("No problems");

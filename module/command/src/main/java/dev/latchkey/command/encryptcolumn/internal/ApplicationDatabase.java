@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Questions;
+import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.sql.Driver;
@@ -31,7 +32,7 @@ public record ApplicationDatabase(Project project, Console console) {
    *
    * @param username replaces that of the application, and is prompted for its password
    */
-  public DataSource open(Environment environment, @Nullable String username) {
+  public DataSource open(ConfigurableEnvironment environment, @Nullable String username) {
     return open(environment, username, user -> PoolSetting.PASSWORD.in(environment).orElse(""));
   }
 
@@ -64,7 +65,11 @@ public record ApplicationDatabase(Project project, Console console) {
   }
 
   private DataSource open(
-      Environment environment, @Nullable String username, UnaryOperator<String> passwords) {
+      ConfigurableEnvironment environment,
+      @Nullable String username,
+      UnaryOperator<String> passwords) {
+    boolean isOperatorLogin = username != null || PoolSetting.PASSWORD.isVariableIn(environment);
+    PropertyLookups.in(environment).ifPresent(lookups -> readImports(lookups, isOperatorLogin));
     String configured = PoolSetting.URL.in(environment).orElse("");
     JdbcUrl parsed = new JdbcUrl(configured);
     String user = username != null ? username : PoolSetting.USERNAME.in(environment).orElse(null);
@@ -86,6 +91,18 @@ public record ApplicationDatabase(Project project, Console console) {
           "Remove it there. The command sends your token to Vault only.");
     }
     return login.as(StringUtils.hasText(user) ? user : null, password);
+  }
+
+  /** An operator who supplies the login needs no access to the application's secrets. */
+  private void readImports(PropertyLookups lookups, boolean isOperatorLogin) {
+    try {
+      lookups.readImports();
+    } catch (LatchkeyException ex) {
+      if (!isOperatorLogin && lookups.lacksImportOf("spring.datasource.")) {
+        throw ex;
+      }
+      console.note("The database's settings are read without an import: " + ex.getMessage());
+    }
   }
 
   /** What is empty is left to the URL, as Spring Boot does. */

@@ -63,6 +63,10 @@ enum PoolSetting {
         .findFirst();
   }
 
+  boolean isVariableIn(Environment environment) {
+    return isVariable(general, environment) || isVariable(ofHikari, environment);
+  }
+
   private static boolean isVariable(String name, Environment environment) {
     return environment instanceof ConfigurableEnvironment all
         && all.getPropertySources().stream()

@@ -123,6 +123,57 @@ class UrlLoginIntegrationTests extends ClubProject {
     assertThat(run.out()).as(run.err()).contains("club_member.email: 0 plain");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "latchkey:dir@db?prefix=spring.datasource.",
+        "latchkey:dir@db?prefix=spring.datasource.,latchkey:dir@absent?prefix=mail.",
+        "latchkey:dir@db?prefix=db.\nspring.datasource.url=${db.url}\n"
+            + "spring.datasource.username=${db.username}\nspring.datasource.password=${db.password}"
+      })
+  void logsInWithImportedProperties(String imports) throws IOException {
+    usePostgres();
+    createMembers();
+    String password = "a${b}#{c}:\\d";
+    jdbc.execute("create user %s superuser password '%s'".formatted(schema, password));
+    Path secret = Files.createDirectories(project.resolve("mounted/db"));
+    Files.writeString(
+        secret.resolve("url"), PostgresServer.shared().url() + "?currentSchema=" + schema);
+    Files.writeString(secret.resolve("username"), schema);
+    Files.writeString(secret.resolve("password"), password);
+    Files.write(
+        project.resolve("application.properties"),
+        List.of(
+            "spring.datasource.url=jdbc:h2:mem:overridden",
+            "latchkey.directory.root=mounted",
+            "spring.config.import=" + imports));
+
+    Run run = Run.in(project, "encrypt-column");
+
+    assertThat(run.out()).as(run.err()).contains("club_member.email: 0 plain");
+  }
+
+  @Test
+  void needsAnImportOfTheLoginUnlessTheOperatorSuppliesOne() throws IOException {
+    usePostgres();
+    createMembers();
+    jdbc.execute("create user %s superuser password '%s'".formatted(schema, PASSWORD));
+    Files.createDirectories(project.resolve("mounted"));
+    String settings =
+        """
+        %s?currentSchema=%s
+        latchkey.directory.root=mounted
+        spring.config.import=latchkey:dir@db?prefix=spring.datasource.
+        """
+            .formatted(PostgresServer.shared().url(), schema);
+
+    Run refused = run(settings, schema, PASSWORD);
+
+    assertThat(refused.err()).contains("latchkey:dir@db");
+    assertThat(refused.out()).doesNotContain("club_member");
+    assertOptionWins(settings);
+  }
+
   @Test
   void prefersTheUrlOnMariaDb() throws IOException {
     String url = "jdbc:mariadb://%s/%s?".formatted(createMariaDbUser(), schema);
