@@ -224,6 +224,11 @@ public final class RowGroups<I> {
           long key = known != null ? known.key : head == null ? KeyIds.NONE : keyOf(head);
           groups.add(new Group(kind.content, key, count, most -> firstIds(rows, most)));
         });
+    learnUsual(groups, counts.keySet());
+    return groups;
+  }
+
+  private void learnUsual(List<Group> groups, Set<Kind> kinds) {
     if (usual == null
         && form == StoredForm.TEXT
         && column.encoding().isText()
@@ -232,10 +237,9 @@ public final class RowGroups<I> {
           groups.stream()
               .filter(each -> each.key != KeyIds.NONE)
               .max(Comparator.comparingLong(Group::rows))
-              .map(largest -> usualAmong(counts.keySet(), largest.key))
+              .map(largest -> usualAmong(kinds, largest.key))
               .orElse(null);
     }
-    return groups;
   }
 
   private Usual usualAmong(Set<Kind> kinds, long key) {

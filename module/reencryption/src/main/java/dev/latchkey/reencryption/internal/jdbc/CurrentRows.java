@@ -44,10 +44,8 @@ record CurrentRows<I>(Column<I> column, List<Column<I>> later, Connection connec
 
   CurrentRows<I> withLaterColumnsOf(List<Write<I>> writes) {
     Map<String, Column<I>> columns = new LinkedHashMap<>();
-    for (int i = 0; i < writes.size(); i++) {
-      if (i == 0 || !writes.get(i).hasLaterColumnsOf(writes.get(i - 1))) {
-        writes.get(i).later().forEach(each -> columns.put(each.name(), each.column()));
-      }
+    for (Write<I> write : writes) {
+      write.later().forEach(each -> columns.put(each.name(), each.column()));
     }
     return new CurrentRows<>(column, List.copyOf(columns.values()), connection);
   }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -107,8 +108,11 @@ final class Update<I> implements AutoCloseable {
     boolean compares =
         dialect.comparesInUpdates()
             && writes.stream().noneMatch(each -> each.row().source() instanceof Values.Printed);
-    int[] counts = compares ? compareAndSet(writes) : lockAndSet(writes);
-    CurrentRows<I> written = current.withLaterColumnsOf(writes);
+    Collection<List<Integer>> alike = withSameColumns(writes);
+    int[] counts = compares ? compareAndSet(writes, alike) : lockAndSet(writes);
+    CurrentRows<I> written =
+        current.withLaterColumnsOf(
+            alike.stream().map(rows -> writes.get(rows.getFirst())).toList());
     List<List<Current>> found =
         dialect.readsFromSnapshot()
             ? written.lock(idsAfter(writes), dialect)
@@ -147,8 +151,8 @@ final class Update<I> implements AutoCloseable {
     return row.isAsRead(write.row()) ? Outcome.IGNORED : Outcome.OVERTAKEN;
   }
 
-  /** Sends one statement for each set of columns. A row changes only if all of them are as read. */
-  private int[] compareAndSet(List<Write<I>> writes) throws SQLException {
+  /** Groups the positions of writes by the columns that they set. */
+  private Collection<List<Integer>> withSameColumns(List<Write<I>> writes) {
     Map<List<String>, List<Integer>> alike = new LinkedHashMap<>();
     List<Integer> group = new ArrayList<>();
     for (int i = 0; i < writes.size(); i++) {
@@ -158,8 +162,14 @@ final class Update<I> implements AutoCloseable {
       }
       group.add(i);
     }
+    return alike.values();
+  }
+
+  /** Sends one statement for each set of columns. A row changes only if all of them are as read. */
+  private int[] compareAndSet(List<Write<I>> writes, Collection<List<Integer>> alike)
+      throws SQLException {
     int[] counts = new int[writes.size()];
-    for (List<Integer> rows : alike.values()) {
+    for (List<Integer> rows : alike) {
       int[] results = compareAndSetAlike(rows.stream().map(writes::get).toList());
       for (int i = 0; i < results.length; i++) {
         counts[rows.get(i)] = results[i];
