@@ -77,11 +77,22 @@ class BenchmarksIntegrationTests {
   void measuresStartup() throws Exception {
     String table = output(StartUp::main, "1 1 0");
 
-    assertThat(table)
-        .contains("| Spring Cloud Vault |", "| Latchkey with a keyset |", "class data sharing |");
+    assertThat(table).contains("| Spring Cloud Vault |", "| Latchkey with a keyset |");
     assertThat(cell(table, "By hand", "Mean ratio, 95% interval")).isEqualTo("too few rounds");
     assertThat(cell(table, "By hand", "Requests")).isEqualTo("1");
     assertThat(cell(table, "Latchkey", "Requests")).isEqualTo("2"); // the mount and the path
+  }
+
+  @Test
+  @Tag("thorough") // has two training runs
+  void measuresStartupWithAnAotCache() throws Exception {
+    System.setProperty("aot-cache", "true");
+    try {
+      assertThat(output(StartUp::main, "1 1 0"))
+          .contains("| Empty, with a cache |", "| Latchkey with a keyset, with a cache |");
+    } finally {
+      System.clearProperty("aot-cache");
+    }
   }
 
   @Test
