@@ -35,7 +35,7 @@ final class OpenFailures {
 
   private static final Text DUPLICATE =
       Text.of(
-          "For a duplicate, the named row may be the original, so do not delete it yet. To find the other row, load the named row in your application, and search for its value. Compare both rows, and merge or change them.");
+          "For a duplicate, the named row may be the original, so do not delete it yet. To find the other row, read the named row, with SQL if it is still plaintext, and search for its value in your application. Compare both rows, and merge or change them.");
 
   private static final Logger logger = LoggerFactory.getLogger(OpenFailures.class);
 

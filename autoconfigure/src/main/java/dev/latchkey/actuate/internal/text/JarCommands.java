@@ -28,8 +28,10 @@ import org.springframework.core.env.StandardEnvironment;
  * The commands that run an action from the application's jar.
  *
  * @param launcher the command that starts the application
+ * @param accepting the options with which this process accepts plaintext. Without them, a repeated
+ *     run would fail on the same rows.
  */
-public record JarCommands(String launcher) implements Commands {
+public record JarCommands(String launcher, String accepting) implements Commands {
 
   /** Without these, a command could act on another store. */
   private static final List<String> REPEATED =
@@ -51,6 +53,10 @@ public record JarCommands(String launcher) implements Commands {
           "spring.application.json",
           StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME,
           StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+
+  public JarCommands(String launcher) {
+    this(launcher, "");
+  }
 
   /**
    * Of the arguments and variables of this process, repeats only what selects its store: a URL may
@@ -77,7 +83,21 @@ public record JarCommands(String launcher) implements Commands {
           .filter(value -> !value.toString().replace("file://", "").contains("://"))
           .ifPresent(value -> launcher.append(Shell.command(" --%s=%s", name, value)));
     }
-    return new JarCommands(launcher.toString());
+    return new JarCommands(launcher.toString(), accepting(outside));
+  }
+
+  private static String accepting(List<PropertySource<?>> sources) {
+    StringBuilder accepting = new StringBuilder();
+    for (PropertySource<?> source : sources) {
+      if (source instanceof CommandLinePropertySource<?> options) {
+        Stream.of(options.getPropertyNames())
+            .filter(it -> it.startsWith("latchkey.fields.plaintext."))
+            .filter(it -> "accept".equalsIgnoreCase(options.getProperty(it)))
+            .sorted()
+            .forEach(it -> accepting.append(Shell.command(" --%s", it + "=accept")));
+      }
+    }
+    return accepting.toString();
   }
 
   @Override
@@ -90,7 +110,8 @@ public record JarCommands(String launcher) implements Commands {
                 Objects.requireNonNullElse(request.keyset(), name)));
     options.forEach(
         (option, value) -> command.append(Shell.command(" --latchkey.%s=%s", option, value)));
-    return command + (request.property() == null ? "" : Shell.command(" --%s", request.property()));
+    String property = request.property() == null ? "" : Shell.command(" --%s", request.property());
+    return command.toString().contains(property) ? command.toString() : command + property;
   }
 
   /** The command that writes a backup on this machine. */
@@ -124,7 +145,8 @@ public record JarCommands(String launcher) implements Commands {
         + Shell.command(" --latchkey.action=%s", action)
         + (keyset.isEmpty()
             ? " --latchkey.all-keysets=true"
-            : Shell.command(" --latchkey.keyset=%s", keyset));
+            : Shell.command(" --latchkey.keyset=%s", keyset))
+        + (action.equals(KeyAction.REENCRYPT.text()) ? accepting : "");
   }
 
   @Override

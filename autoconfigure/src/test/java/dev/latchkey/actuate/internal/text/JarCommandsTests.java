@@ -34,6 +34,26 @@ final class JarCommandsTests {
   }
 
   @Test
+  void keepsAcceptingPlaintextInTheNextRunOnly() {
+    String email = "latchkey.fields.plaintext.customer.email=accept";
+    String phone = "latchkey.fields.plaintext.customer.phone=accept";
+    StandardEnvironment environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(
+            new SimpleCommandLinePropertySource(
+                "--" + email, "--latchkey.fields.plaintext.customer.phone=refuse"));
+    JarCommands next = JarCommands.in(environment);
+    String run = " --latchkey.action=reencrypt --latchkey.keyset=a --" + email;
+
+    assertThat(next.request("a", Request.reencrypt())).endsWith(run);
+    assertThat(next.request("a", Request.reencrypt().withProperty(email))).endsWith(run);
+    assertThat(next.request("a", Request.reencrypt().withProperty(phone)))
+        .endsWith(run + " --" + phone);
+    assertThat(next.command("status", "a")).doesNotContain("plaintext");
+  }
+
+  @Test
   void repeatsTheProfileOfAnEnvironmentVariable() {
     StandardEnvironment environment = new StandardEnvironment();
     environment
