@@ -83,7 +83,8 @@ class DeployedStoreIntegrationTests {
   void createsTheStoreOfAPackagedApplicationOnlyWhereItsLineSays() throws Exception {
     classes = "shop/lib";
     String refusal = deploy("DEVCONTAINER", 1);
-    assertThat(refusal).contains("first set an absolute latchkey.store.file.directory");
+    assertThat(refusal)
+        .contains("first set an absolute latchkey.store.file.directory", "For development, start");
     assertThat(root.resolve("shop/.latchkey")).doesNotExist();
 
     deploy("DEVCONTAINER", 0, refusal.replaceFirst("(?s).* {4}(\\S+-keys-at=\\V+).*", "--$1"));
@@ -97,7 +98,8 @@ class DeployedStoreIntegrationTests {
     Files.createFile(Files.createDirectory(root.resolve("shop")).resolve("pom.xml"));
 
     assertThat(deploy("DEVCONTAINER", 1, FILE, "--spring.profiles.active=local,prod"))
-        .contains("No keys were created");
+        .contains("No keys were created")
+        .doesNotContain("For development, start");
     assertThat(deploy("DEVCONTAINER", 0, "--spring.profiles.active=dev,api-docs"))
         .contains("Created an embedded store");
   }

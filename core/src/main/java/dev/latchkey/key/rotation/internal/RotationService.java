@@ -142,13 +142,17 @@ public final class RotationService implements RotationStatus, ProblemSource {
                   || failure instanceof StoreUnavailableException) {
                 throw each;
               }
-              if (!failures.contains(failure)) {
+              if (failures.stream().noneMatch(it -> saysTheSame(it, failure))) {
                 failures.add(failure);
               }
             });
     if (!failures.isEmpty()) {
       throw together(failures);
     }
+  }
+
+  private static boolean saysTheSame(LatchkeyException one, LatchkeyException other) {
+    return one.toString().equals(other.toString()) && one.action().equals(other.action());
   }
 
   /** The first failure, and below its fix the others. A fix that they share is shown once. */

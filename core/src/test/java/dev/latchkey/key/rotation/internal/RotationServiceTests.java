@@ -38,11 +38,14 @@ class RotationServiceTests {
 
   private final Set<KeysetId> mayNotBeCreated = new HashSet<>();
 
+  private Runnable beforeLoading = () -> {};
+
   private final TestKeysets repository =
       new TestKeysets(
           new ScriptedStore(store) {
             @Override
             public Optional<StoredDocument> load(KeysetId keyset) {
+              beforeLoading.run();
               return super.load(keyset)
                   .map(it -> unproven.contains(keyset) ? provedAt(null, it) : it);
             }
@@ -82,6 +85,19 @@ class RotationServiceTests {
             ex ->
                 assertThat(ex.action())
                     .containsOnlyOnce("\n\nOther keysets:\nmemory/latchkey/shop/receipts"));
+  }
+
+  @Test
+  void showsAFailureThatAllKeysetsShareOnce() {
+    beforeLoading =
+        () -> {
+          throw new LatchkeyException("The store is misplaced", "Move it.");
+        };
+
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(() -> service().open(Runnable::run))
+        .withMessage("The store is misplaced")
+        .satisfies(ex -> assertThat(ex.action()).isEqualTo("Move it."));
   }
 
   @Test
