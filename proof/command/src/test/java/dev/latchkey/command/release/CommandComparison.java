@@ -102,18 +102,14 @@ class CommandComparison {
   private static InstalledPlugin plugin(@Nullable String checkout, Path directory)
       throws Exception {
     Path repository = Files.createDirectories(directory.resolve("repository"));
-    List<Path> command = new ArrayList<>();
-    if (checkout == null) {
-      Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-          .forEach(it -> command.add(Path.of(it)));
-      return InstalledPlugin.of(Path.of("../.."), command, repository);
-    }
-    try (URLClassLoader classes = LoadedCommand.unpack(Path.of(checkout), directory)) {
-      for (URL each : classes.getURLs()) {
-        command.add(Path.of(each.toURI()));
-      }
-    }
-    return InstalledPlugin.of(Path.of(checkout), command, repository);
+    Path root = Path.of(checkout == null ? "../.." : checkout);
+    String classPath =
+        checkout == null
+            ? System.getProperty("java.class.path")
+            : Files.readString(root.resolve("module/maven-plugin/target/classpath.txt"));
+    List<Path> libraries =
+        Stream.of(classPath.split(File.pathSeparator, -1)).map(Path::of).toList();
+    return InstalledPlugin.of(root, libraries, repository);
   }
 
   /** This build, or the release in {@code -Dcheckout.newer}. */

@@ -24,9 +24,10 @@ record InstalledPlugin(Path repository, String version) {
   /**
    * Installs the plugin of a built checkout.
    *
-   * @param command the class path of that checkout's command
+   * @param libraries a class path that has the dependencies of that plugin
    */
-  static InstalledPlugin of(Path checkout, List<Path> command, Path repository) throws IOException {
+  static InstalledPlugin of(Path checkout, List<Path> libraries, Path repository)
+      throws IOException {
     Path classes = checkout.resolve("module/maven-plugin/target/classes").toRealPath();
     String descriptor = Files.readString(classes.resolve(DESCRIPTOR));
     InstalledPlugin plugin = new InstalledPlugin(repository, descriptor.split("</?version>", 3)[1]);
@@ -36,7 +37,7 @@ record InstalledPlugin(Path repository, String version) {
         .getMainAttributes()
         .put(
             Attributes.Name.CLASS_PATH,
-            Stream.concat(Stream.of(classes), command.stream())
+            Stream.concat(Stream.of(classes), libraries.stream())
                 .filter(it -> isNeeded(it, descriptor))
                 .map(it -> it.toUri().toString())
                 .collect(Collectors.joining(" ")));
