@@ -93,15 +93,24 @@ public record ApplicationDatabase(Project project, Console console) {
     return login.as(StringUtils.hasText(user) ? user : null, password);
   }
 
-  /** An operator who supplies the login needs no access to the application's secrets. */
+  /**
+   * Requires only an import that is meant for the login. An operator may have no access to the
+   * application's other secrets, and a recovery has lost them.
+   */
   private void readImports(PropertyLookups lookups, boolean isOperatorLogin) {
     try {
       lookups.readImports();
     } catch (LatchkeyException ex) {
       if (!isOperatorLogin && lookups.lacksImportOf("spring.datasource.")) {
-        throw ex;
+        throw new LatchkeyException(
+            String.valueOf(ex.getMessage()),
+            ex.action()
+                + " The database's login is enough, too: set SPRING_DATASOURCE_PASSWORD. If the import has the"
+                + " username or the URL, also set SPRING_DATASOURCE_USERNAME or SPRING_DATASOURCE_URL.");
       }
-      console.note("The database's settings are read without an import: " + ex.getMessage());
+      console.note(
+          "The command skips an import, so it may use another database than the application: "
+              + ex.getMessage());
     }
   }
 

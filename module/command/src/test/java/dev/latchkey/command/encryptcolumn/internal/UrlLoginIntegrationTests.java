@@ -128,6 +128,7 @@ class UrlLoginIntegrationTests extends ClubProject {
       strings = {
         "latchkey:dir@db?prefix=spring.datasource.",
         "latchkey:dir@db?prefix=spring.datasource.,latchkey:dir@absent?prefix=mail.",
+        "latchkey:dir@db?prefix=spring.datasource.,latchkey:dir@absent",
         "latchkey:dir@db?prefix=db.\nspring.datasource.url=${db.url}\n"
             + "spring.datasource.username=${db.username}\nspring.datasource.password=${db.password}"
       })
@@ -169,7 +170,7 @@ class UrlLoginIntegrationTests extends ClubProject {
 
     Run refused = run(settings, schema, PASSWORD);
 
-    assertThat(refused.err()).contains("latchkey:dir@db");
+    assertThat(refused.err()).contains("latchkey:dir@db", "SPRING_DATASOURCE_PASSWORD");
     assertThat(refused.out()).doesNotContain("club_member");
     assertOptionWins(settings);
   }
