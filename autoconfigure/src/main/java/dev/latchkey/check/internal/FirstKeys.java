@@ -36,11 +36,7 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
   public static final String PROPERTY = "latchkey.store.create-keys-at";
 
   private static final String AS_DEVELOPER =
-      """
-      This process counts as a server. For development, start the application in its project instead: from your IDE
-      or build tool, or with the jar where the build has written it.
-
-      """;
+      "\n\nThis process counts as a server. For development, start the application from your IDE or build tool.";
 
   /** The value for environments that are thrown away. */
   public static final String ANYWHERE = "anywhere";
@@ -151,14 +147,13 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
     return new LatchkeyException(
         "No keys were created, since %s:%nthere is no keyset at %s".formatted(finding, place()),
         """
-        %sIf this environment already has keys, keep them: new keys decrypt none of its data. Set latchkey.owner to
+        If this environment already has keys, keep them: new keys decrypt none of its data. Set latchkey.owner to
         the owner or the spring.application.name that created them, and restore the previous store with its path,
         table or directory. To move the keys here, follow Latchkey's docs/stores/moving.md.
 
-        %s%s\
+        %s%s%s\
         """
             .formatted(
-                ProcessKind.mayUseDevelopersStore(environment) && isRelative() ? AS_DEVELOPER : "",
                 List.of(PROPERTY, OWNER, StoreChoice.STORE, StoreChoice.DIRECTORY).stream()
                     .filter(it -> !text(it, "").isEmpty())
                     .map(
@@ -167,7 +162,10 @@ public record FirstKeys(String store, ConfigurableEnvironment environment) {
                                     it + " is " + text(it, ""), it, environment)
                                 + ".\n")
                     .collect(joining()),
-                advice()));
+                advice(),
+                ProcessKind.mayUseDevelopersStore(environment) && isRelative()
+                    ? AS_DEVELOPER
+                    : ""));
   }
 
   /** Says which of {@link #missingLines} to add, and where. */

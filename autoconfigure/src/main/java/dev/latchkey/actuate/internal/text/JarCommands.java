@@ -59,8 +59,8 @@ public record JarCommands(String launcher, String accepting) implements Commands
   }
 
   /**
-   * Of the arguments and variables of this process, repeats only what selects its store: a URL may
-   * hold a secret.
+   * Of the arguments and variables of this process, repeats only what selects its store or accepts
+   * plaintext: a URL may hold a secret.
    */
   public static JarCommands in(Environment environment) {
     String path = System.getProperty("java.class.path", "");
@@ -91,7 +91,7 @@ public record JarCommands(String launcher, String accepting) implements Commands
     for (PropertySource<?> source : sources) {
       if (source instanceof CommandLinePropertySource<?> options) {
         Stream.of(options.getPropertyNames())
-            .filter(it -> it.startsWith("latchkey.fields.plaintext."))
+            .filter(it -> it.startsWith("latchkey.fields.plaintext"))
             .filter(it -> "accept".equalsIgnoreCase(options.getProperty(it)))
             .sorted()
             .forEach(it -> accepting.append(Shell.command(" --%s", it + "=accept")));
