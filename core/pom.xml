@@ -280,6 +280,10 @@
                     <glob>dev.latchkey.key.rotation.internal.PollsTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.SharedFenceTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.StrandedDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.DueRotationAtStartupTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ErasureSearchTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.HistoryRecorderTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ProvedReadTests</glob>
                   </targetTests>
                 </configuration>
               </execution>
@@ -332,12 +336,11 @@
                     <glob>dev.latchkey.key.rotation.internal.KeyActionTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestroyerTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestructionTests</glob>
-                                        <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RegisteredDataTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.SeveralDatabasesTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.StrandedDataTests</glob>
-
                   </targetTests>
                 </configuration>
               </execution>
