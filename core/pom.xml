@@ -300,6 +300,7 @@
                     <glob>dev.latchkey.key.internal.KeysetEditor</glob>
                     <glob>dev.latchkey.key.document.internal.KeysetErasure</glob>
                     <glob>dev.latchkey.key.document.internal.DestructionReceipts*</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ErasureSearch</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestroyer</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyRequests</glob>
                     <glob>dev.latchkey.key.rotation.internal.Receipts</glob>
@@ -316,6 +317,7 @@
                     <glob>dev.latchkey.key.rotation.internal.KeyRequestsTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeysetOpenerTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.SharedFenceTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ErasureSearchTests</glob>
                   </targetTests>
                 </configuration>
               </execution>
@@ -341,6 +343,7 @@
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.SeveralDatabasesTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.StrandedDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ErasureSearchTests</glob>
                   </targetTests>
                 </configuration>
               </execution>

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyDestruction;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetErasure;
+import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
@@ -18,6 +23,7 @@ import dev.latchkey.test.internal.TestKeysets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +83,54 @@ class KeyDestroyerTests {
     instance.perform(KeyAction.DESTROY, key);
     assertThat(instance.status().openDestructions().get(key).commands()).containsExactly("erase");
     assertThat(instance.key(key).erased()).isFalse();
+  }
+
+  @Test
+  void warnsOnlyOfTheCommandsThatErase() {
+    backend.denied.addAll(List.of("fence", "erase"));
+    instance.perform(KeyAction.DESTROY, key);
+    assertThat(remedy().toString()).contains("which erases nothing", "fence");
+    assertThat(remedy().risks()).isEmpty();
+
+    backend.denied.remove("fence");
+    instance.perform(KeyAction.DESTROY, key);
+
+    assertThat(remedy().toString()).contains("erase").doesNotContain("erases nothing");
+    assertThat(remedy().risks()).contains("What these commands erase cannot be recovered.");
+  }
+
+  @Test
+  void namesTheFixOfAFailureThatNeedsNoOperator() {
+    backend.beforeSave =
+        () -> {
+          throw new StoreUnavailableException("The store is unavailable", "Start the store.");
+        };
+
+    assertThatExceptionOfType(StoreUnavailableException.class)
+        .isThrownBy(() -> instance.perform(KeyAction.DESTROY, key));
+
+    assertThat(instance.status().openDestructions().get(key).fix()).isEqualTo("Start the store.");
+  }
+
+  @Test
+  void showsAnOpenDestructionToACommandWithoutResumingIt() {
+    backend.denied.add("erase");
+    instance.perform(KeyAction.DESTROY, key);
+    backend.denied.clear();
+    KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
+    KeysetOwner command =
+        keysets.action(
+            TestKeysets.own(TestInstance.ORDERS, template, RotationPolicy.NEVER, false, null),
+            new KeysetRegistry(Map.of("orders", template.family())),
+            clock);
+
+    command.open();
+    command.refresh();
+
+    assertThat(command.status().metadata().isErased(key)).isFalse();
+    assertThat(command.status().openDestructions()).containsOnlyKeys(key);
+    assertThat(command.problems())
+        .anyMatch(it -> it.remedy().allRequests().contains(Request.destroy(key)));
   }
 
   @Test
@@ -142,6 +196,14 @@ class KeyDestroyerTests {
         .isThrownBy(() -> erasure.erase(TestInstance.ORDERS, new KeyDestruction.Fence(1, ""), true))
         .withMessageContaining("is gone");
     assertThat(backend.calls).doesNotContain("trim");
+  }
+
+  private Remedy remedy() {
+    return instance.rotator.problems().stream()
+        .filter(it -> it.finding().toString().contains("is waiting"))
+        .findAny()
+        .orElseThrow()
+        .remedy();
   }
 
   private void resumeInTheBackground() {
