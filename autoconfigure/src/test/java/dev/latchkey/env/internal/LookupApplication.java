@@ -6,7 +6,6 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,14 +80,12 @@ final class LookupApplication {
           .getPropertySources()
           .addFirst(new OriginTrackedMapPropertySource("test", properties, true));
 
-      Map<String, Object> variables = new HashMap<>(System.getenv());
-      if (variables.remove("USERNAME") != null) { // Windows sets it, and it would hide a property
-        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-        event
-            .getEnvironment()
-            .getPropertySources()
-            .replace(name, new SystemEnvironmentPropertySource(name, variables));
-      }
+      // A variable of the machine, such as DIR or USERNAME, would hide a property of the test.
+      String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+      event
+          .getEnvironment()
+          .getPropertySources()
+          .replace(name, new SystemEnvironmentPropertySource(name, Map.of()));
       sources.forEach(event.getEnvironment().getPropertySources()::addFirst);
     }
 
