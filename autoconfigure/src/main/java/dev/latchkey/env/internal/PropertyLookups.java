@@ -105,11 +105,10 @@ public final class PropertyLookups implements ImportedFields {
     reader.readImports();
   }
 
-  /** Returns whether an import that has not been read has a prefix that overlaps with this one. */
+  /** Returns whether an import that has not been read could set a property with this prefix. */
   public boolean lacksImportOf(String prefix) {
     return reader.unreadImports().stream()
         .map(each -> each.imported().prefix())
-        .filter(imported -> !imported.isEmpty())
         .anyMatch(imported -> imported.startsWith(prefix) || prefix.startsWith(imported));
   }
 

@@ -94,7 +94,7 @@ public record ApplicationDatabase(Project project, Console console) {
   }
 
   /**
-   * Requires only an import that is meant for the login. An operator may have no access to the
+   * Requires only an import that could set the login. An operator may have no access to the
    * application's other secrets, and a recovery has lost them.
    */
   private void readImports(PropertyLookups lookups, boolean isOperatorLogin) {

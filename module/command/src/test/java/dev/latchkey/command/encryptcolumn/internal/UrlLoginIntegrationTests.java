@@ -128,7 +128,7 @@ class UrlLoginIntegrationTests extends ClubProject {
       strings = {
         "latchkey:dir@db?prefix=spring.datasource.",
         "latchkey:dir@db?prefix=spring.datasource.,latchkey:dir@absent?prefix=mail.",
-        "latchkey:dir@db?prefix=spring.datasource.,latchkey:dir@absent",
+        "latchkey:dir@db?prefix=spring.datasource.,optional:latchkey:dir@absent",
         "latchkey:dir@db?prefix=db.\nspring.datasource.url=${db.url}\n"
             + "spring.datasource.username=${db.username}\nspring.datasource.password=${db.password}"
       })
@@ -154,8 +154,10 @@ class UrlLoginIntegrationTests extends ClubProject {
     assertThat(run.out()).as(run.err()).contains("club_member.email: 0 plain");
   }
 
-  @Test
-  void needsAnImportOfTheLoginUnlessTheOperatorSuppliesOne() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"?prefix=spring.datasource.", "?prefix=spring.", ""})
+  void needsAnImportThatCouldSetTheLoginUnlessTheOperatorSuppliesOne(String prefix)
+      throws IOException {
     usePostgres();
     createMembers();
     jdbc.execute("create user %s superuser password '%s'".formatted(schema, PASSWORD));
@@ -164,9 +166,9 @@ class UrlLoginIntegrationTests extends ClubProject {
         """
         %s?currentSchema=%s
         latchkey.directory.root=mounted
-        spring.config.import=latchkey:dir@db?prefix=spring.datasource.
+        spring.config.import=latchkey:dir@db%s
         """
-            .formatted(PostgresServer.shared().url(), schema);
+            .formatted(PostgresServer.shared().url(), schema, prefix);
 
     Run refused = run(settings, schema, PASSWORD);
 
