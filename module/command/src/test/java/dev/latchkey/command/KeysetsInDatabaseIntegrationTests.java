@@ -34,6 +34,7 @@ class KeysetsInDatabaseIntegrationTests {
   @TempDir Path home;
   private SealedProject shop;
   private JdbcTemplate jdbc;
+  private String url;
   private Object[] backup;
   private String digest;
 
@@ -43,8 +44,7 @@ class KeysetsInDatabaseIntegrationTests {
     String user = "shop_" + UUID.randomUUID().toString().replace('-', '_');
     postgres.execute("create user %s password '%s'".formatted(user, PASSWORD));
     postgres.execute("create schema authorization " + user);
-    String url =
-        postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "currentSchema=" + user;
+    url = postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "currentSchema=" + user;
     jdbc = new JdbcTemplate(new DriverManagerDataSource(url, user, PASSWORD));
     jdbc.execute(resource("jdbc/schema-postgresql.sql"));
     shop = new SealedProject(home);
@@ -87,6 +87,36 @@ class KeysetsInDatabaseIntegrationTests {
     shop.variables.put("SPRING_CONFIG_IMPORT", "latchkey:secret/login?prefix=spring.datasource.");
 
     assertThat(shop.ok("check")).contains("keyset customers: will be created by the first startup");
+  }
+
+  @Test
+  void needsTheUrlAndNotOnlyThePasswordWhileAnImportIsLost() throws IOException {
+    createCustomers();
+    shop.variables.put("SPRING_CONFIG_IMPORT", "latchkey:secret/lost");
+    shop.variables.put("SPRING_DATASOURCE_PASSWORD", PASSWORD);
+    assertThat(shop.fails("check")).contains("skipped  keyset customers", "SPRING_DATASOURCE_URL");
+    assertThat(shop.fails("backup recover --apply", backup)).contains("SPRING_DATASOURCE_URL");
+    assertThat(shop.fails("encrypt-column --apply")).contains("SPRING_DATASOURCE_URL");
+    assertThat(firstName()).isEqualTo("Alice");
+
+    shop.variables.put("SPRING_DATASOURCE_URL", url);
+    shop.ok("backup recover --apply", backup);
+    shop.ok("encrypt-column --apply");
+
+    assertThat(firstName()).startsWith("lk:");
+  }
+
+  @Test
+  void recoversALostImportFromABackupThatTheOperatorVouchesFor() throws IOException {
+    Files.delete(shop.sealed());
+    shop.ok("secret keygen --key-file ~/new.key");
+    shop.useKey("new.key");
+    shop.variables.put("SPRING_CONFIG_IMPORT", "latchkey:secret/db");
+    assertThat(shop.fails("backup recover", backup)).contains("SPRING_DATASOURCE_URL", "--sha256");
+
+    shop.ok("backup recover --force --apply --sha256 " + digest, backup);
+
+    assertThat(shop.ok("check")).contains("keyset customers: generation");
   }
 
   @Test

@@ -68,8 +68,7 @@ public record ApplicationDatabase(Project project, Console console) {
       ConfigurableEnvironment environment,
       @Nullable String username,
       UnaryOperator<String> passwords) {
-    boolean isOperatorLogin = username != null || PoolSetting.PASSWORD.isVariableIn(environment);
-    PropertyLookups.in(environment).ifPresent(lookups -> readImports(lookups, isOperatorLogin));
+    PropertyLookups.in(environment).ifPresent(lookups -> readImports(lookups, environment));
     String configured = PoolSetting.URL.in(environment).orElse("");
     JdbcUrl parsed = new JdbcUrl(configured);
     String user = username != null ? username : PoolSetting.USERNAME.in(environment).orElse(null);
@@ -94,22 +93,24 @@ public record ApplicationDatabase(Project project, Console console) {
   }
 
   /**
-   * Requires only an import that could set the login. An operator may have no access to the
+   * Requires only an import that could choose the database. An operator may have no access to the
    * application's other secrets, and a recovery has lost them.
    */
-  private void readImports(PropertyLookups lookups, boolean isOperatorLogin) {
+  private void readImports(PropertyLookups lookups, Environment environment) {
     try {
       lookups.readImports();
     } catch (LatchkeyException ex) {
-      if (!isOperatorLogin && lookups.lacksImportOf("spring.datasource.")) {
+      if (lookups.lacksImportOf("spring.datasource.")
+          && !PoolSetting.URL.isVariableIn(environment)) {
         throw new LatchkeyException(
-            String.valueOf(ex.getMessage()),
+            "An import could name the database, so the command needs that import or SPRING_DATASOURCE_URL: "
+                + ex.getMessage(),
             ex.action()
-                + " The database's login is enough, too: set SPRING_DATASOURCE_PASSWORD. If the import has the"
-                + " username or the URL, also set SPRING_DATASOURCE_USERNAME or SPRING_DATASOURCE_URL.");
+                + " You can also set SPRING_DATASOURCE_URL. If the import has the login, set"
+                + " SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD as well.");
       }
       console.note(
-          "The command skips an import, so it may use another database than the application: "
+          "The command skips an import, so its settings may differ from the application's: "
               + ex.getMessage());
     }
   }

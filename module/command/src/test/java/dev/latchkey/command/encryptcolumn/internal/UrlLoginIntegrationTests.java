@@ -156,8 +156,7 @@ class UrlLoginIntegrationTests extends ClubProject {
 
   @ParameterizedTest
   @ValueSource(strings = {"?prefix=spring.datasource.", "?prefix=spring.", ""})
-  void needsAnImportThatCouldSetTheLoginUnlessTheOperatorSuppliesOne(String prefix)
-      throws IOException {
+  void refusesAnyLoginWithoutAnImportThatCouldNameTheDatabase(String prefix) throws IOException {
     usePostgres();
     createMembers();
     jdbc.execute("create user %s superuser password '%s'".formatted(schema, PASSWORD));
@@ -170,11 +169,11 @@ class UrlLoginIntegrationTests extends ClubProject {
         """
             .formatted(PostgresServer.shared().url(), schema, prefix);
 
-    Run refused = run(settings, schema, PASSWORD);
-
-    assertThat(refused.err()).contains("latchkey:dir@db", "SPRING_DATASOURCE_PASSWORD");
-    assertThat(refused.out()).doesNotContain("club_member");
-    assertOptionWins(settings);
+    for (Run refused :
+        List.of(run(settings, schema, PASSWORD), run(settings, null, null, "--username", schema))) {
+      assertThat(refused.err()).contains("latchkey:dir@db", "SPRING_DATASOURCE_URL");
+      assertThat(refused.out()).doesNotContain("club_member");
+    }
   }
 
   @Test
