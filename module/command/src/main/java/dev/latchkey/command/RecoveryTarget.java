@@ -126,7 +126,7 @@ final class RecoveryTarget {
       }
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),
-          "%s\nWith --sha256, the command takes a lost password of the database, or a lost import, from the backup.\nIf only the application can reach its keysets: %s"
+          "%s\nWith --sha256, the command takes a lost password of the database, or a lost import of the store, from the backup.\nIf only the application can reach its keysets: %s"
               .formatted(ex.action(), THROUGH_EMBEDDED_STORE),
           ex);
     }
